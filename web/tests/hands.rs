@@ -276,9 +276,16 @@ fn a_new_member_bridges_no_gap_before_or_after_its_start() {
 fn scissors_reconnect_and_undo_leave_other_faults_alone() {
     let faults = |tab: &Tab| {
         let network = tab.state.lab.timeline().world().network();
-        (BTreeSet::from_iter(network.cuts()), network.holds().count(), network.loss_per_mille)
+        (BTreeSet::from_iter(network.cuts()), network.holds().count(), network.is_lossy())
     };
-    for fault in ["cut n3 -> n5", "cut c1 n4", "hold n4 -> n5", "loss 5%", "cert n5 expired"] {
+    for fault in [
+        "cut n3 -> n5",
+        "cut c1 n4",
+        "hold n4 -> n5",
+        "loss 5%",
+        "loss n4 n5 5%",
+        "cert n5 expired",
+    ] {
         for is_undone in [false, true] {
             let mut tab = Tab::playing(&format!("put a 1; {fault}"));
             let before = faults(&tab);

@@ -9,7 +9,7 @@ use engine::{
     lab::{
         insight::{
             dropped::{ClientOutcome, dropped},
-            path::{Path, StepKind, begun, begun_at, follow},
+            path::{StepKind, begun, follow},
         },
         script,
     },

@@ -37,7 +37,7 @@ const ALWAYS_HOLDS: &str = r#"txn <<<$'mod("pet") > "0"\n\nput pet dog\n\n\n'"#;
 const CATCH_UP: &str = "crash n2; restart n2; run 1s";
 
 /// A condition, commands that meet it, and similar ones that don't.
-const CASES: [(&str, &str, &str); 37] = [
+const CASES: [(&str, &str, &str); 38] = [
     ("appended a = 1 at n1", "put a 1 --endpoints=n2", "put a 2"),
     ("appended any-key", "del a", "crash n1; run 3s"),
     ("applied a = 1 at n3", "put a 1; run 1s", "isolate n3; put a 1 --endpoints=n1; run 1s"),
@@ -86,6 +86,7 @@ const CASES: [(&str, &str, &str); 37] = [
     ("crashed", "fsync n1 fails; put a 1; run 1s", "fsync n1 1s; put a 1"),
     ("lossy", "latency n1 | n2 10s", "latency n1 | n2 100ms"),
     ("lossy", "loss 100%", "latency 50ms"),
+    ("lossy", "loss n1 n2 10%", "loss n1 n2 10%; loss n2 n1 0%"),
     ("lossy", "hold n1 -> n2", "hold n1 -> n2; release n1 -> n2"),
     ("cut n2 -> n1", "isolate n1", "cut n1 -> n2"),
     ("fsync n1 >= 500ms", "fsync n1 600ms", "fsync n2 600ms"),

@@ -58,6 +58,7 @@ fn a_share_text_includes_typed_commands() {
         "c2: get a --prefix",
         "cut c1 -> n1",
         "loss 2.5%",
+        "loss n1 n3 40%",
         "duplicate 5%",
         "reorder 10%",
         "clock n2 90%",

@@ -230,6 +230,31 @@ fn packets_to_a_process_that_is_down_are_lost_and_its_clients_get_an_error() {
 }
 
 #[test]
+fn a_lossy_link_loses_packets_in_both_directions_and_no_other_link_does() {
+    let mut lab = Lab::led(&Scenario::new(3, 1));
+    let ends = [lab.leader(), lab.followers()[0]];
+    let losers = |lab: &mut Lab, action| {
+        lab.act(action);
+        let end = lab.world.now() + Time::from_ms(3_000);
+        let mut links = std::collections::BTreeSet::new();
+        while let Some(moment) = lab.step(end) {
+            if let Event::Lost { from, to, why: Loss::Chance, .. } = moment.event {
+                links.insert([from, to]);
+            }
+        }
+        links
+    };
+    let [a, b] = ends.map(Peer::Member);
+    for repair in
+        [Action::Heal, Action::Loss { per_mille: 0 }, Action::LinkLoss { ends, per_mille: 0 }]
+    {
+        let lossy = Action::LinkLoss { ends, per_mille: 400 };
+        assert_eq!(losers(&mut lab, lossy), [[a, b], [b, a]].into());
+        assert!(losers(&mut lab, repair).is_empty());
+    }
+}
+
+#[test]
 fn total_loss_drops_every_packet_between_members_and_none_of_clients() {
     let mut lab = Lab::led(&Scenario::new(3, 1));
     let [follower, _] = lab.followers();

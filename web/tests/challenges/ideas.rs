@@ -182,7 +182,7 @@ fn extends_lease(start: &Timeline) -> Idea {
             world.machines().any(|it| it.died.as_ref().is_some_and(|why| !why.contains("removed")));
         let network = world.network();
         has_cheated |= network.groups().is_some() || network.cuts().count() > 0;
-        has_cheated |= network.loss_per_mille > 0 || network.holds().count() > 0;
+        has_cheated |= network.is_lossy() || network.holds().count() > 0;
         has_cheated |= servers(world).any(|it| stored(it, "pet").as_ref() != Some(&pet));
         is_extended && !has_cheated && leading(world).is_some()
     })

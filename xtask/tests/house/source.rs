@@ -31,11 +31,7 @@ impl Facts {
             let LineColumn { line, column } = e.span().start();
             panic!("{}:{line}:{column}: {e}", source.name)
         });
-        Facts {
-            paths: Paths::of(&source, &syntax),
-            catch_alls: CatchAlls::of(&syntax),
-            source,
-        }
+        Facts { paths: Paths::of(&source, &syntax), catch_alls: CatchAlls::of(&syntax), source }
     }
 }
 

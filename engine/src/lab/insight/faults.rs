@@ -32,6 +32,7 @@ enum Broken {
     Cut(Peer, Peer),
     Held(Peer, Peer),
     Loss,
+    LinkLoss(Peer, Peer),
     Copies,
     Order,
     Clock(MachineId),
@@ -139,15 +140,16 @@ impl Faults {
 fn broken(network: &Network, clocks: impl Iterator<Item = (MachineId, u32)>) -> SmallSet<Broken> {
     let cuts = network.cuts().map(|(from, to)| Broken::Cut(from, to));
     let holds = network.holds().map(|(from, to)| Broken::Held(from, to));
+    let losses = network.lossy_pairs().map(|(from, to)| Broken::LinkLoss(from, to));
     let shares = [
-        (network.loss_per_mille, Broken::Loss),
-        (network.duplicate_per_mille, Broken::Copies),
-        (network.reorder_per_mille, Broken::Order),
+        (network.is_lossy_everywhere(), Broken::Loss),
+        (network.duplicate_per_mille > 0, Broken::Copies),
+        (network.reorder_per_mille > 0, Broken::Order),
     ];
-    let shares = shares.into_iter().filter(|(share, _)| *share > 0).map(|(_, what)| what);
+    let shares = shares.into_iter().filter(|(is_on, _)| *is_on).map(|(_, what)| what);
     let clocks = clocks.filter(|(_, rate)| *rate != RIGHT_CLOCK).map(|(id, _)| Broken::Clock(id));
     let paused = network.paused().map(Broken::Paused);
-    cuts.chain(holds).chain(shares).chain(clocks).chain(paused).collect()
+    cuts.chain(holds).chain(losses).chain(shares).chain(clocks).chain(paused).collect()
 }
 
 /// Returns true if the action takes over a part that an earlier action broke. A partition sets all links between members again,
@@ -157,6 +159,8 @@ fn takes_over(action: &Action, what: Broken) -> bool {
         Broken::Cut(Peer::Member(_), Peer::Member(_)) => matches!(action, Action::Partition { .. }),
         Broken::Cut(..) | Broken::Held(..) | Broken::Paused(_) => false,
         Broken::Loss => matches!(action, Action::Loss { .. }),
+        Broken::LinkLoss(from, to) => matches!(action, Action::LinkLoss { ends, .. }
+            if [[from, to], [to, from]].contains(&ends.map(Peer::Member))),
         Broken::Copies => matches!(action, Action::Duplicate { .. }),
         Broken::Order => matches!(action, Action::Reorder { .. }),
         Broken::Clock(id) => matches!(action, Action::ClockRate { member, .. } if *member == id),

@@ -7,6 +7,7 @@ use super::{
         parse::{Args, MEMBER},
         value::{client, lookup, number, peer},
     },
+    verbs::SHARE,
 };
 use crate::{
     base::{MachineId, Text, quote::go},
@@ -225,6 +226,15 @@ impl Args<'_> {
         } else {
             Action::ZoneLatency { zones, min, max }
         })
+    }
+
+    /// `10%`, `n1 n2 10%`
+    pub(super) fn loss(&mut self) -> Result<Action, ParseError> {
+        if !self.text().starts_with('n') {
+            return Ok(Action::Loss { per_mille: self.argument(&SHARE)? });
+        }
+        let ends = [self.take(MEMBER, node)?, self.take(MEMBER, node)?];
+        Ok(Action::LinkLoss { ends, per_mille: self.argument(&SHARE)? })
     }
 
     /// `n1 -> n2`

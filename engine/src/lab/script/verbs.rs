@@ -104,7 +104,7 @@ const SEED: Argument<u64> = Argument { name: "SEED", ..OFFSET };
 const SECTORS: Argument<u64> = Argument { name: "SECTORS", ..OFFSET };
 const OFFSET: Argument<u64> =
     Argument { name: "OFFSET", read: number, write: |number| number.to_string(), offer: nothing };
-const SHARE: Argument<u32> =
+pub(super) const SHARE: Argument<u32> =
     Argument { name: "SHARE", read: per_mille, write: percent, offer: nothing };
 const RATE: Argument<u32> = Argument { name: "RATE", read: rate, ..SHARE };
 const POINT: Argument<Option<Failpoint>> = Argument {
@@ -354,9 +354,9 @@ verbs! {
         "PACKET TIME";
         "delay one packet that's in flight";
         "delay 123 20ms";
-    Network "loss" => Loss { per_mille: SHARE };
-        "SHARE";
-        "lose this share of packets between members; real TCP would send them again, or give up the connection";
+    Network "loss";
+        "[MEMBER MEMBER] SHARE";
+        "lose this share of packets between all members, or between two of them; real TCP would send them again, or give up the connection";
         "loss 10%";
     Network "duplicate" => Duplicate { per_mille: SHARE };
         "SHARE";

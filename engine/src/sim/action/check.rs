@@ -84,6 +84,10 @@ pub(crate) fn check_action(world: &World, action: &Action) -> Result<(), ActionE
         Action::Loss { per_mille }
         | Action::Duplicate { per_mille }
         | Action::Reorder { per_mille } => check_share(*per_mille),
+        Action::LinkLoss { ends: [a, b], per_mille } => {
+            check_link(world, Peer::Member(*a), Peer::Member(*b))?;
+            check_share(*per_mille)
+        }
         Action::Heal | Action::PauseClient { .. } | Action::ResumeClient { .. } => Ok(()),
         Action::SlowClient { by, .. } => check_span(*by),
         Action::ClockRate { member, per_mille } => {

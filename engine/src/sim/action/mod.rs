@@ -101,8 +101,10 @@ pub enum Action {
     Drop { packet: PacketId },
     /// One packet in flight is delayed by `by`.
     Delay { packet: PacketId, by: Time },
-    /// Of 1000 packets between members, this many are lost.
+    /// Of 1000 packets between members, this many are lost, on every link.
     Loss { per_mille: u32 },
+    /// Of 1000 packets between these two members, this many are lost, in each direction.
+    LinkLoss { ends: [MachineId; 2], per_mille: u32 },
     /// Of 1000 packets between members, this many arrive twice.
     Duplicate { per_mille: u32 },
     /// Of 1000 packets between members, this many may overtake others or be overtaken.
@@ -169,6 +171,7 @@ macro_rules! actions {
             | Action::Hold { .. }
             | Action::Release { .. }
             | Action::Loss { .. }
+            | Action::LinkLoss { .. }
             | Action::Duplicate { .. }
             | Action::Reorder { .. }
             | Action::Latency { .. }
@@ -222,6 +225,7 @@ impl Action {
             | Action::Tear { member, .. } => Meaning::Crash(*member),
             Action::Restart { member, .. } => Meaning::Restart(*member),
             Action::Loss { per_mille }
+            | Action::LinkLoss { per_mille, .. }
             | Action::Duplicate { per_mille }
             | Action::Reorder { per_mille }
                 if *per_mille == 0 =>
@@ -239,6 +243,7 @@ impl Action {
             | Action::Isolate { .. }
             | Action::Hold { .. }
             | Action::Loss { .. }
+            | Action::LinkLoss { .. }
             | Action::Duplicate { .. }
             | Action::Reorder { .. }
             | Action::Pause { .. }
@@ -306,6 +311,7 @@ impl Action {
             | Action::Mend { from, to }
             | Action::Hold { from, to }
             | Action::Release { from, to } => Reach::Two(*from, *to),
+            Action::LinkLoss { ends: [a, b], .. } => Reach::Two(Peer::Member(*a), Peer::Member(*b)),
             Action::Partition { .. }
             | Action::Heal
             | Action::Loss { .. }
@@ -347,6 +353,9 @@ impl Action {
                 group(from) != group(to)
             }
             Action::Loss { per_mille } => *per_mille > 0,
+            Action::LinkLoss { ends, per_mille } => {
+                *per_mille > 0 && ends.contains(&from) && ends.contains(&to)
+            }
             Action::Certificate { peer, certificate } => {
                 *certificate != Certificate::Valid && [from, to].map(Peer::Member).contains(peer)
             }

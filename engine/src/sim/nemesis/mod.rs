@@ -46,7 +46,7 @@ impl Nemesis {
             10 => self.on_link(world, |from, to| Action::Hold { from, to }),
             11 => self.on_link(world, |from, to| Action::Release { from, to }),
             12 | 13 => self.on_packet(world),
-            14 => Action::Loss { per_mille: self.pick(&[0, 0, 20, 200]) },
+            14 => self.loss(world),
             15 => Action::Duplicate { per_mille: self.pick(&[0, 50, 300]) },
             16 => Action::Reorder { per_mille: self.pick(&[0, 50, 500]) },
             17 => self.latency(),
@@ -211,10 +211,25 @@ impl Nemesis {
     }
 
     fn on_link(&mut self, world: &World, action: fn(Peer, Peer) -> Action) -> Action {
-        let from = self.member(world);
+        let [from, to] = self.two_members(world).map(Peer::Member);
+        action(from, to)
+    }
+
+    fn two_members(&mut self, world: &World) -> [MachineId; 2] {
+        let first = self.member(world);
         let step = 1 + self.rng.below(world.members() - 1);
-        let to = 1 + (from.0 - 1 + step) % world.members();
-        action(Peer::Member(from), Peer::Member(MachineId(to)))
+        [first, MachineId(1 + (first.0 - 1 + step) % world.members())]
+    }
+
+    fn loss(&mut self, world: &World) -> Action {
+        match self.rng.below(4) {
+            0 | 1 => Action::Loss { per_mille: 0 },
+            2 if self.rng.chance(500) => {
+                Action::LinkLoss { ends: self.two_members(world), per_mille: 500 }
+            }
+            2 => Action::Loss { per_mille: 20 },
+            _ => Action::Loss { per_mille: 200 },
+        }
     }
 
     fn on_packet(&mut self, world: &World) -> Action {

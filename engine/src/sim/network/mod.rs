@@ -31,7 +31,9 @@ pub struct Network {
     /// The latency between a client and a member, one way.
     pub client_latency: (Time, Time),
     /// Of 1000 packets between members, how many are lost.
-    pub loss_per_mille: u32,
+    loss_per_mille: u32,
+    /// The pairs of members whose loss has been set on its own.
+    pair_loss: SmallMap<(Peer, Peer), u32>,
     /// Of 1000 packets between members, how many arrive twice.
     pub duplicate_per_mille: u32,
     /// Of 1000 packets between members, how many may overtake others or be overtaken.
@@ -73,6 +75,7 @@ impl Network {
             latency: scenario.timings.latency,
             client_latency: scenario.timings.client_latency,
             loss_per_mille: 0,
+            pair_loss: SmallMap::new(),
             duplicate_per_mille: 0,
             reorder_per_mille: 0,
             links: BTreeMap::new(),
@@ -158,7 +161,28 @@ impl Network {
 
     /// Returns true if this packet is lost by chance.
     pub fn loses(&mut self, from: Peer, to: Peer) -> bool {
-        self.chance(from, to, self.loss_per_mille)
+        self.chance(from, to, self.loss(from, to))
+    }
+
+    /// Returns how many of 1000 packets this link loses by chance. A client's link loses none.
+    pub fn loss(&self, from: Peer, to: Peer) -> u32 {
+        let usual = if between_members(from, to) { self.loss_per_mille } else { 0 };
+        self.pair_loss.get(&(from, to)).copied().unwrap_or(usual)
+    }
+
+    /// Returns true if any link loses packets by chance.
+    pub fn is_lossy(&self) -> bool {
+        self.is_lossy_everywhere() || self.lossy_pairs().next().is_some()
+    }
+
+    /// Returns true if a loss has been set for all links.
+    pub(crate) fn is_lossy_everywhere(&self) -> bool {
+        self.loss_per_mille > 0
+    }
+
+    /// The links that have a loss of their own, one direction each.
+    pub(crate) fn lossy_pairs(&self) -> impl Iterator<Item = (Peer, Peer)> + '_ {
+        self.pair_loss.iter().filter(|(_, per_mille)| **per_mille > 0).map(|(link, _)| *link)
     }
 
     /// Returns true if this packet arrives twice by chance.
@@ -259,7 +283,11 @@ impl Network {
             Action::Resume { member } | Action::Crash { member } | Action::Tear { member, .. } => {
                 self.paused.remove(&Peer::Member(*member));
             }
-            Action::Loss { per_mille } => self.loss_per_mille = *per_mille,
+            Action::Loss { per_mille } => self.set_loss(*per_mille),
+            Action::LinkLoss { ends, per_mille } => {
+                let [a, b] = ends.map(Peer::Member);
+                self.pair_loss.extend([((a, b), *per_mille), ((b, a), *per_mille)]);
+            }
             Action::Duplicate { per_mille } => self.duplicate_per_mille = *per_mille,
             Action::Reorder { per_mille } => self.reorder_per_mille = *per_mille,
             Action::Latency { min, max } => {
@@ -287,6 +315,12 @@ impl Network {
         }
         self.reject_certificates(machines);
         self.take_unheld()
+    }
+
+    /// Gives all links between members the same loss.
+    fn set_loss(&mut self, per_mille: u32) {
+        self.loss_per_mille = per_mille;
+        self.pair_loss.clear();
     }
 
     /// Mends one direction. A partition with a mended link no longer counts as a partition.
@@ -327,7 +361,7 @@ impl Network {
     fn heal(&mut self) {
         self.cut.clear();
         self.groups = None;
-        self.loss_per_mille = 0;
+        self.set_loss(0);
         self.duplicate_per_mille = 0;
         self.reorder_per_mille = 0;
         self.holding.clear();

@@ -74,7 +74,14 @@ pub fn toggle_slowness(frame: &Frame, a: MachineId, b: MachineId) -> Option<Comm
     Some(Command::Act(Action::ZoneLatency { zones, min, max }))
 }
 
-/// Returns the entry that makes the links between members lose packets, or ends that.
+/// Returns the command that makes the link between two members lose packets, or ends that.
+pub fn toggle_link_loss(frame: &Frame, a: MachineId, b: MachineId) -> Option<Command> {
+    let link = frame.link(Peer::Member(a), Peer::Member(b))?;
+    let per_mille = if link.is_lossy { 0 } else { LOSS_PER_MILLE };
+    Some(Command::Act(Action::LinkLoss { ends: [a, b], per_mille }))
+}
+
+/// Returns the entry that makes all links between members lose packets, or ends that.
 pub fn toggle_loss(frame: &Frame) -> PreparedCommand {
     let (entry, per_mille) = if frame.links.iter().any(|link| link.is_lossy) {
         (ClusterAction::EndLoss, 0)

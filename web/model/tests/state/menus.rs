@@ -6,7 +6,7 @@ use model::{
     present::{
         cluster::frame,
         headline::{change::ChangeKind, claim},
-        menus::{ClusterAction, additions, faults, toggle_slowness},
+        menus::{ClusterAction, additions, faults, toggle_link_loss, toggle_slowness},
         prepared::Label,
         suggest::alternatives,
     },
@@ -194,6 +194,30 @@ fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
     choose(&mut tab, ClusterAction::SlowLink);
     tab.send(Msg::Gesture(GestureMsg::Undo));
     assert_eq!(slow_links(&tab), [""; 0]);
+}
+
+#[test]
+fn one_link_is_made_lossy_from_its_menu_and_stays_so_in_a_link() {
+    let mut tab = Tab::led();
+    let lossy = |tab: &Tab| -> Vec<String> {
+        let links = frame(tab.state.lab.timeline()).links;
+        links.iter().filter(|it| it.is_lossy).map(|it| format!("{} {}", it.a, it.b)).collect()
+    };
+    let press = |tab: &mut Tab| {
+        let own = toggle_link_loss(&frame(tab.state.lab.timeline()), MachineId(1), MachineId(3));
+        tab.send(Msg::Run(own.expect("the link's own button")));
+    };
+    press(&mut tab);
+    assert_eq!(title(&tab), EN.change.title(ChangeKind::LinkLossy, "n1", "n3"));
+    assert_eq!(lossy(&tab), ["n1 n3"]);
+    assert_eq!(lossy(&Tab::open(&tab.share())), ["n1 n3"]);
+
+    press(&mut tab);
+    assert_eq!(lossy(&tab), [""; 0]);
+
+    press(&mut tab);
+    repair(&mut tab, ClusterAction::EndLoss);
+    assert_eq!(lossy(&tab), [""; 0]);
 }
 
 #[test]

@@ -263,7 +263,7 @@ fn property(name: &str) -> Result<Property, Wrong> {
 fn is_lossy(world: &World) -> bool {
     let network = world.network();
     let is_slow = |from, to| from != to && network.latency_between(from, to).1 >= SLOW_LINK;
-    network.loss_per_mille > 0
+    network.is_lossy()
         || network.holds().next().is_some()
         || world.machine_ids().any(|from| world.machine_ids().any(|to| is_slow(from, to)))
 }

@@ -266,6 +266,7 @@ impl Args<'_> {
         Ok(match name {
             "partition" => Command::Act(Action::Partition { groups: self.groups()? }),
             "fsync" => Command::Act(self.fsync()?),
+            "loss" => Command::Act(self.loss()?),
             "latency" => Command::Act(self.latency()?),
             "step" => Command::Step(self.steps()?),
             "seek" => self.seek()?,

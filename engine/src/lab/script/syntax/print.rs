@@ -176,6 +176,10 @@ fn act(action: &Action, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Action::Campaign { member } => write!(f, "campaign {member}"),
         Action::Isolate { member } => write!(f, "isolate {member}"),
         Action::Partition { groups } => write!(f, "partition {}", members(groups)),
+        Action::Loss { per_mille } => write!(f, "loss {}", percent(*per_mille)),
+        Action::LinkLoss { ends: [a, b], per_mille } => {
+            write!(f, "loss {a} {b} {}", percent(*per_mille))
+        }
         Action::Latency { min, max } => write!(f, "latency {min} {max}"),
         Action::ZoneLatency { zones, min, max } => {
             // two names without a bar would mean the pair

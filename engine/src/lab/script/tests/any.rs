@@ -130,6 +130,8 @@ pub fn action() -> impl Strategy<Value = Action> {
         prop::sample::select(ReadMode::ALL.to_vec()).prop_map(|mode| Action::Reads { mode }),
         (any::<u64>(), time()).prop_map(|(packet, by)| Action::Delay { packet, by }),
         (0..=1000u32).prop_map(|per_mille| Action::Loss { per_mille }),
+        (machine(), machine(), 0..=1000u32)
+            .prop_map(|(a, b, per_mille)| Action::LinkLoss { ends: [a, b], per_mille }),
         (0..=1000u32).prop_map(|per_mille| Action::Duplicate { per_mille }),
         (0..=1000u32).prop_map(|per_mille| Action::Reorder { per_mille }),
         (machine(), 500..=2000u32)

@@ -129,12 +129,8 @@ fn links(world: &World, network: &Network) -> Vec<LinkView> {
     let view = |a: Peer, b: Peer| {
         let (cut_ab, cut_ba) = (network.is_cut(a, b), network.is_cut(b, a));
         let held = network.is_held(a, b) || network.is_held(b, a);
-        let (is_slow, is_lossy) = match (a, b) {
-            (Peer::Member(a), Peer::Member(b)) => {
-                (is_slow(world, a, b), network.loss_per_mille > 0)
-            }
-            _ => (false, false),
-        };
+        let is_slow = matches!((a, b), (Peer::Member(a), Peer::Member(b)) if is_slow(world, a, b));
+        let is_lossy = network.loss(a, b) > 0;
         LinkView { a, b, cut_ab, cut_ba, held, is_slow, is_lossy }
     };
     let here = world.machines().filter(|machine| {

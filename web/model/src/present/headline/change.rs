@@ -70,6 +70,8 @@ pub enum ChangeKind {
     Latency,
     LinkSlow,
     LinkUsual,
+    LinkLossy,
+    LinkReliable,
     ClientLatency,
     BadCertificate,
     GoodCertificate,
@@ -298,6 +300,8 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         | Action::Duplicate { per_mille: 0 }
         | Action::Reorder { per_mille: 0 } => Reliable,
         Action::Loss { .. } | Action::Duplicate { .. } | Action::Reorder { .. } => Unreliable,
+        Action::LinkLoss { per_mille: 0, .. } => LinkReliable,
+        Action::LinkLoss { .. } => LinkLossy,
         Action::Latency { .. } | Action::ZoneLatency { .. } => Latency,
         Action::SlowClient { .. } => ClientLatency,
         Action::Certificate { certificate: Certificate::Valid, .. } => GoodCertificate,

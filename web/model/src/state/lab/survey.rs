@@ -78,8 +78,7 @@ pub fn has_slow_disk(machine: &Machine) -> bool {
 /// Returns true if messages pass a link in this direction.
 pub fn is_open(world: &World, from: Peer, to: Peer) -> bool {
     let network = world.network();
-    let loses_all =
-        network.loss_per_mille >= 1000 && matches!((from, to), (Peer::Member(_), Peer::Member(_)));
+    let loses_all = network.loss(from, to) >= 1000;
     from == to || !(network.is_cut(from, to) || network.is_held(from, to) || loses_all)
 }
 
@@ -121,7 +120,7 @@ pub fn is_at_rest(world: &World) -> bool {
     };
     let is_idle =
         |client: &Client| client.requests.is_empty() && client.commands().next().is_none();
-    world.network().loss_per_mille == 0
+    !world.network().is_lossy()
         && world.machines().all(follows)
         && world.clients().all(is_idle)
         && reaches_majority(world, leader)

@@ -97,6 +97,8 @@ words! {
         cut_directions: "Cut one direction";
         slow_down: "Slow it down";
         speed_up: "Make it fast again";
+        make_lossy: "Make it lossy";
+        make_reliable: "Make it reliable again";
         link_speeds: "Change a link’s speed";
         slow_down_to(member: MachineId): "Slow down the link to {member}";
         speed_up_to(member: MachineId): "Make the link to {member} fast again";

@@ -71,7 +71,7 @@ pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Ve
 /// Returns true if nothing passes in at least one direction.
 fn is_blocked(world: &World, a: Peer, b: Peer) -> bool {
     let network = world.network();
-    network.loss_per_mille == 1000 && matches!((a, b), (Peer::Member(_), Peer::Member(_)))
+    network.loss(a, b) == 1000
         || [(a, b), (b, a)].iter().any(|&(a, b)| network.is_cut(a, b) || network.is_held(a, b))
 }
 
@@ -104,6 +104,11 @@ fn change(timeline: &Timeline, act: &Act, Change { kind, peers, .. }: &Change) -
                     latency == network.latency
                 });
             }
+        }
+        LinkLossy | LinkReliable => {
+            let [a, b] = link()?;
+            let loses = [network.loss(a, b) > 0, network.loss(b, a) > 0];
+            ensure!(loses == [*kind == LinkLossy; 2]);
         }
         NotStarted | LearnerNotStarted => ensure!(member()?.died.is_some()),
         Restarted => ensure!(

@@ -14,7 +14,7 @@ use engine::{
 use model::{
     present::{
         cluster::frame::{Frame, LinkView, MemberView, PacketView, Role, Standing},
-        menus::{toggle_loss, toggle_slowness},
+        menus::{toggle_link_loss, toggle_slowness},
         pictures::handles::sides,
     },
     state::{
@@ -187,9 +187,8 @@ fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
     if let (Peer::Member(a), Peer::Member(b)) = (link.a, link.b) {
         let label = if link.is_slow { words.stage.speed_up } else { words.stage.slow_down };
         actions.extend(toggle_slowness(frame, a, b).map(|it| ActionButton::new(label, it)));
-        let loss = toggle_loss(frame);
-        let label = words.prepared(loss.label);
-        actions.extend(loss.command().map(|it| ActionButton::new(&label, it.clone())));
+        let label = if link.is_lossy { words.stage.make_reliable } else { words.stage.make_lossy };
+        actions.extend(toggle_link_loss(frame, a, b).map(|it| ActionButton::new(label, it)));
     }
     actions.extend(
         [(link.a, link.b), (link.b, link.a)]

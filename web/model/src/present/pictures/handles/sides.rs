@@ -156,9 +156,10 @@ fn sorted(mut groups: Vec<Vec<MachineId>>) -> Vec<Vec<MachineId>> {
 
 fn has_other_faults(world: &World) -> bool {
     let network = world.network();
-    let chances = [network.loss_per_mille, network.duplicate_per_mille, network.reorder_per_mille];
+    let chances = [network.duplicate_per_mille, network.reorder_per_mille];
     let mut clients = world.clients().map(|client| Peer::Client(client.id));
-    chances != [0; 3]
+    chances != [0; 2]
+        || network.is_lossy()
         || network.holds().next().is_some()
         || network.cuts().any(|link| !matches!(link, (Peer::Member(_), Peer::Member(_))))
         || clients

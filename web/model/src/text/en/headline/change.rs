@@ -38,6 +38,8 @@ words! {
             Latency => "The latency has changed.",
             LinkSlow => "The link between {who} and {other} is slow.",
             LinkUsual => "The link between {who} and {other} has its usual speed.",
+            LinkLossy => "The link between {who} and {other} loses messages.",
+            LinkReliable => "The link between {who} and {other} no longer loses messages by chance.",
             ClientLatency => "{who}’s latency has changed.",
             BadCertificate => "{who} has no valid certificate now.",
             GoodCertificate => "{who}’s certificate is valid.",
@@ -102,6 +104,8 @@ words! {
                     and back.",
             LinkSlow => "Messages take longer in both directions. A commit only waits for the fastest majority.",
             LinkUsual => "Messages that are already on their way aren’t any faster.",
+            LinkLossy => "That happens by chance, in both directions. The leader sends again what a follower lacks.",
+            LinkReliable => "The other links stay as they are.",
             ClientLatency => "It applies to this client’s requests and answers.",
             BadCertificate =>
                 "Certificates are checked in the TLS handshake, when a connection opens.",

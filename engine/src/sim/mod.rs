@@ -24,7 +24,7 @@ pub mod timeline;
 pub mod trace;
 pub mod world;
 
-pub use crate::etcd::clientv3::channel::{Channel, ChannelId, Connection, ConnectionState};
+pub use crate::etcd::clientv3::channel::{Connection, ConnectionState};
 pub use crate::etcd::clientv3::client::{Client, ClientError, Outcome, Outstanding};
 pub use crate::etcd::clientv3::load::{Load, LoadKind, LoadResult};
 pub use crate::etcd::clientv3::stream::Stream;

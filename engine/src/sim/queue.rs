@@ -221,16 +221,6 @@ impl Queue {
         self.len
     }
 
-    /// True if nothing will ever happen by itself.
-    pub fn is_empty(&self) -> bool {
-        self.len == 0
-    }
-
-    /// When the next event is due.
-    pub fn next(&self) -> Option<Time> {
-        self.first().map(|event| event.slot.0)
-    }
-
     /// Takes the next event, if it's due at or before `until`.
     pub fn pop(&mut self, until: Time) -> Option<(Time, MomentId, Due)> {
         let events = &mut self.runs.front_mut()?.events;
@@ -315,6 +305,6 @@ mod tests {
             }
             assert_eq!(Digest::fingerprint(&queue), Digest::fingerprint(&(&map, queue.scheduled)));
         }
-        assert!(queue.is_empty() && queue.runs.is_empty());
+        assert!(queue.len == 0 && queue.runs.is_empty());
     }
 }

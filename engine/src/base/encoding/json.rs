@@ -1,7 +1,6 @@
 //! The JSON that etcd keeps on disk (a member in a configuration change, the members in a snapshot), and the JSON that etcdctl
 //! prints. It's written like Go's `encoding/json`. The only numbers that can be read are whole and not negative, like IDs.
 
-use super::base64;
 use std::{collections::BTreeMap, fmt};
 
 /// A JSON value.
@@ -138,13 +137,6 @@ impl Object {
     pub fn flag(&mut self, name: &str, is: bool) {
         if is {
             self.raw(name, "true");
-        }
-    }
-
-    /// Adds bytes as base64 unless they are empty.
-    pub fn bytes(&mut self, name: &str, bytes: &[u8]) {
-        if !bytes.is_empty() {
-            self.raw(name, &format!("\"{}\"", base64::STANDARD.encode(bytes)));
         }
     }
 
@@ -354,10 +346,10 @@ mod tests {
         object.texts("texts", &["a".to_string(), "b".to_string()]);
         object.flag("is", true);
         object.flag("is_not", false);
-        object.bytes("bytes", b"fo");
         object.list("list", &["{}".to_string()]);
         object.list("no_list", &[]);
-        let text = r#"{"always":0,"number":7,"text":"\u003c","texts":["a","b"],"is":true,"bytes":"Zm8=","list":[{}]}"#;
+        let text =
+            r#"{"always":0,"number":7,"text":"\u003c","texts":["a","b"],"is":true,"list":[{}]}"#;
         assert_eq!(object.finish(), text);
     }
 

@@ -28,7 +28,7 @@ pub use db::{Db, FULL, Tx, Written, write};
 pub use error::Error;
 pub use freelist::Freelist;
 pub use map::{ItemContent, MetaPage, PageItem, PageKind, PageView, metas};
-pub use read::{File, Rows, is_database, read};
+pub use read::{File, is_database, read};
 
 #[cfg(test)]
 mod live_tests;

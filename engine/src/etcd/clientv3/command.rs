@@ -327,11 +327,6 @@ impl Running {
             self.printed()
         }
     }
-
-    /// The command's connections.
-    pub fn channels(&self) -> impl Iterator<Item = &Channel> {
-        self.channels.values()
-    }
 }
 
 /// Does the same as [`text_of`] for a call of etcdctl, for which some errors keep gRPC's wording.

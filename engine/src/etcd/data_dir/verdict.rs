@@ -32,12 +32,8 @@ pub enum Start {
     Refused(Text),
 }
 
-/// Returns the verdict on files with a log.
-pub fn start(files: &Files, database: Option<&Result<Database, Text>>) -> Start {
-    judge(files, database).map_or_else(Start::Refused, |(start, _)| start)
-}
-
-/// Also returns Raft's members, as [`Report::members`](super::Report::members) has them. An error is the message of a refusal.
+/// Returns the verdict on files with a log, and Raft's members as [`Report::members`](super::Report::members) has them. An error is
+/// the message of a refusal.
 pub(super) fn judge(
     files: &Files,
     database: Option<&Result<Database, Text>>,

@@ -15,6 +15,6 @@ pub mod lessor;
 pub mod primary;
 pub mod trace;
 
-pub use lessor::{BadRow, Error, Lease, LeaseId, Lessor, LessorConfig};
+pub use lessor::{Error, Lease, LeaseId, Lessor, LessorConfig};
 pub use primary::Checkpoint;
 pub use trace::Trace;

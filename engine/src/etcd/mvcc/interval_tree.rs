@@ -62,11 +62,6 @@ impl<V> Node<V> {
 }
 
 impl<V: Clone + Default> IntervalTree<V> {
-    /// Returns true if there are no ranges.
-    pub fn is_empty(&self) -> bool {
-        self.root.is_none()
-    }
-
     /// Returns the node at the top.
     pub fn root(&self) -> Option<&Node<V>> {
         self.root.as_deref()

@@ -99,11 +99,6 @@ impl<'a> WriteTxn<'a> {
         self.changes
     }
 
-    /// Returns a view of the store with the changes made so far.
-    pub fn read(&self) -> ReadTxn<'_> {
-        self.store.read()
-    }
-
     /// Returns a view of the store, and the sink for the traces of its reads.
     pub fn read_traced(&mut self) -> (ReadTxn<'_>, &mut Sink<Trace>) {
         (self.store.read(), self.trace)

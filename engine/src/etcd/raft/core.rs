@@ -88,13 +88,8 @@ pub struct Raft {
 }
 
 impl Raft {
-    /// Creates a member that starts, or restarts, with the contents of `storage`.
-    pub fn new(config: Config, storage: MemoryStorage, rng: Rng) -> Result<Raft, RaftError> {
-        Raft::traced(config, storage, rng, false)
-    }
-
-    /// Does the same as `new`. `tracing` turns the trace on or off from the start.
-    pub fn traced(
+    /// Creates a member that starts, or restarts, with the contents of `storage`. `tracing` turns the trace on from the start.
+    pub fn new(
         config: Config,
         storage: MemoryStorage,
         rng: Rng,

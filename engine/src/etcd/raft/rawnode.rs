@@ -66,7 +66,7 @@ impl RawNode {
         rng: Rng,
         tracing: bool,
     ) -> Result<RawNode, RaftError> {
-        let raft = Raft::traced(config, storage, rng, tracing)?;
+        let raft = Raft::new(config, storage, rng, tracing)?;
         let (prev_soft_state, prev_hard_state) = (raft.soft_state(), raft.hard_state());
         Ok(RawNode { raft, prev_soft_state, prev_hard_state, accepted: Accepted::default() })
     }

@@ -78,11 +78,6 @@ impl Reads {
         self.applying
     }
 
-    /// Returns true if this lease is revoked as soon as the member knows that it still leads.
-    pub fn will_revoke(&self, id: LeaseId) -> bool {
-        self.to_revoke().any(|expired| expired == id)
-    }
-
     /// Returns all such leases.
     pub(crate) fn to_revoke(&self) -> impl Iterator<Item = LeaseId> {
         let in_round = self.round.as_ref().map_or(&[][..], |round| &round.expired);

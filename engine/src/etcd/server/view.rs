@@ -1,9 +1,8 @@
 //! The parts of a member's state that others may read: the simulator, the observers and the page.
 
 use super::{
-    AuthStore, Cluster, ClusterVersion, EtcdServer, Forwarded, Quota, ReadMode, Rules, Snapshots,
-    maintenance::defrag::Defrag, raft_loop::InFsync, read::Reads, storage::database::Commits,
-    watch::Watches,
+    AuthStore, Cluster, EtcdServer, Forwarded, Quota, Snapshots, maintenance::defrag::Defrag,
+    raft_loop::InFsync, read::Reads, storage::database::Commits, watch::Watches,
 };
 use crate::{
     base::{Index, NONE, NodeId, Release, Term},
@@ -140,16 +139,6 @@ impl EtcdServer {
         &self.watches
     }
 
-    /// Returns the safety rules in force on this member.
-    pub fn rules(&self) -> &Rules {
-        &self.rules
-    }
-
-    /// Returns how this member serves linearizable reads.
-    pub fn read_mode(&self) -> ReadMode {
-        self.read_mode
-    }
-
     /// Returns the reads that are waiting.
     pub fn reads(&self) -> &Reads {
         &self.reads
@@ -158,11 +147,6 @@ impl EtcdServer {
     /// Returns the users and roles, as of the last entry that this member has applied.
     pub fn auth_store(&self) -> AuthStore<'_> {
         self.applied.users()
-    }
-
-    /// Returns the version of the database's format, if this release knows one.
-    pub fn storage_version(&self) -> Option<ClusterVersion> {
-        self.applied.storage_version(self.release)
     }
 
     /// Returns the state of defragmentations.

@@ -39,7 +39,7 @@ pub mod writer;
 
 pub use error::{OpenError, ReadStage, WalError};
 pub use inspect::{FieldSpan, Position, RecordView, Records, inspect};
-pub use open::{ReadAll, Repair, discover, exists, open};
+pub use open::{ReadAll, Repair, discover, open};
 pub use record::{Decoded, Metadata, Record, RecordType, Snapshot};
 pub use rewrite::rewrite;
 pub use segment::{DIR, Decoder, Segment, written};

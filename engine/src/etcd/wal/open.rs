@@ -40,11 +40,6 @@ pub struct Repair {
     pub error: WalError,
 }
 
-/// Returns true if there is a log. The member then isn't new, whatever its flags say (`wal.Exist`).
-pub fn exists(files: &BTreeMap<String, Vec<u8>>) -> bool {
-    files.keys().any(|path| path.starts_with(segment::DIR) && path.ends_with(".wal"))
-}
-
 /// Returns the snapshots that are recorded in the log, up to its commit index. A process looks for the newest
 /// one with an intact file and opens the log there.
 pub fn discover(files: &BTreeMap<String, Vec<u8>>) -> Result<Vec<Snapshot>, OpenError> {

@@ -187,11 +187,6 @@ impl Wal {
         }
     }
 
-    /// Returns the member and the cluster that the log belongs to.
-    pub fn metadata(&self) -> Metadata {
-        self.metadata
-    }
-
     /// Returns the path of the segment that is written to.
     pub fn path(&self) -> &str {
         &self.tail().path
@@ -210,11 +205,6 @@ impl Wal {
     /// Returns the number of bytes written to the last segment.
     pub fn len(&self) -> u64 {
         self.len
-    }
-
-    /// Returns true only before the start of the log is written, which callers never see.
-    pub fn is_empty(&self) -> bool {
-        self.len == 0
     }
 
     /// Returns the index of the last entry that was written, or of a later snapshot.

@@ -44,14 +44,6 @@ pub struct Completion {
     pub candidates: Vec<String>,
 }
 
-impl Completion {
-    /// Returns the line with a candidate inserted, followed by a space unless the candidate needs a value.
-    pub fn apply(&self, line: &str, candidate: &str) -> String {
-        let space = if candidate.ends_with(['=', ',', '/']) { "" } else { " " };
-        format!("{}{candidate}{space}", line.get(..self.start).unwrap_or(line))
-    }
-}
-
 /// Candidates for the last word of `line`, which ends at the cursor.
 pub fn complete(line: &str, names: &Names) -> Completion {
     let last = match pieces(line).pop() {
@@ -319,7 +311,7 @@ mod tests {
             assert_eq!(complete(line, &names).candidates, candidates, "{line}");
         }
         let found = complete("get a --endpoints=n1,", &names);
-        assert_eq!(found.apply("get a --endpoints=n1,", "n2"), "get a --endpoints=n1,n2 ");
+        assert_eq!(found.start, "get a --endpoints=n1,".len());
         let newer = Names { etcdctl: &crate::base::V3_7_4, ..names.clone() };
         for (line, old, new) in [
             ("downgrade ", vec![], vec!["cancel", "enable", "validate"]),

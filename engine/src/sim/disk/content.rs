@@ -56,11 +56,6 @@ impl Content {
         self.full.len() as u64 * CHUNK + self.tail.len() as u64
     }
 
-    /// True for a file without bytes.
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
-    }
-
     /// Writes at the end.
     pub fn append(&mut self, data: &Bytes) {
         self.write(self.len(), data);

@@ -18,7 +18,7 @@ use std::{
     ops::Bound,
     rc::Rc,
 };
-use walk::{Descend, is_above, is_below};
+use walk::is_above;
 
 /// A B-tree of `DEGREE`: a node other than the root has from `DEGREE − 1` to `2·DEGREE − 1` items.
 #[derive(Clone)]
@@ -81,11 +81,6 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
             level = below;
         }
         keys
-    }
-
-    /// Returns an empty tree.
-    pub fn new() -> Self {
-        CowTree::default()
     }
 
     /// Sets the value of `key`, and returns the value that it had.
@@ -215,28 +210,6 @@ impl<K, V, const DEGREE: usize> CowTree<K, V, DEGREE> {
         walk.take_while(move |(key, _)| !is_above((*key).borrow(), upper))
     }
 
-    /// Returns the keys between two bounds, in descending order.
-    pub fn range_back<'a, Q: Ord + ?Sized>(
-        &'a self,
-        lower: Bound<&Q>,
-        upper: Bound<&Q>,
-    ) -> impl Iterator<Item = (&'a K, &'a V)>
-    where
-        K: Borrow<Q>,
-    {
-        let walk = Descend::from(self.root.as_ref(), upper);
-        walk.take_while(move |(key, _)| !is_below((*key).borrow(), lower))
-    }
-
-    /// Returns the greatest key and its value.
-    pub fn last(&self) -> Option<(&K, &V)> {
-        let mut node = self.root.as_ref()?;
-        while let Some(child) = node.children.last() {
-            node = child;
-        }
-        node.items.last().map(|(key, value)| (key, value))
-    }
-
     /// Returns the root, where a picture of the tree starts. None if the tree is empty.
     pub fn root(&self) -> Option<NodeView<'_, K, V>> {
         self.root.as_deref().map(NodeView)
@@ -318,7 +291,7 @@ mod tests {
             writes in prop::collection::vec((any::<bool>(), 0u16..120, any::<u32>()), 0..400),
             bounds in prop::collection::vec((0u8..3, 0u16..120, 0u8..3, 0u16..120), 1..8),
         ) {
-            let (mut tree, mut map) = (Tree::new(), BTreeMap::new());
+            let (mut tree, mut map) = (Tree::default(), BTreeMap::new());
             for (put, key, value) in writes {
                 if put {
                     prop_assert_eq!(tree.insert(key, value), map.insert(key, value));
@@ -330,22 +303,19 @@ mod tests {
                 check_shape(&tree);
             }
             prop_assert!(tree.iter().eq(map.iter()));
-            prop_assert_eq!(tree.last(), map.last_key_value());
             for (low_kind, low, high_kind, high) in bounds {
                 let (lower, upper) = (bound(low_kind, &low), bound(high_kind, &high));
                 let inside = |key: &&u16| {
-                    !super::is_below(*key, lower) && !super::is_above(*key, upper)
+                    !super::walk::is_below(*key, lower) && !super::is_above(*key, upper)
                 };
                 let want: Vec<_> = map.iter().filter(|(key, _)| inside(key)).collect();
-                prop_assert_eq!(tree.range(lower, upper).collect::<Vec<_>>(), want.clone());
-                let back: Vec<_> = tree.range_back(lower, upper).collect();
-                prop_assert_eq!(back, want.into_iter().rev().collect::<Vec<_>>());
+                prop_assert_eq!(tree.range(lower, upper).collect::<Vec<_>>(), want);
             }
         }
 
         #[test]
         fn a_change_gives_the_nodes_of_a_search_and_an_insertion(keys in prop::collection::vec(0u16..120, 0..300)) {
-            let (mut changed, mut inserted) = (Tree::new(), Tree::new());
+            let (mut changed, mut inserted) = (Tree::default(), Tree::default());
             for key in keys {
                 changed.change(&key, |value| *value += 1);
                 if inserted.get_mut(&key).map(|value| *value += 1).is_none() {
@@ -361,7 +331,7 @@ mod tests {
             there in prop::collection::btree_set(0u16..300, 0..200),
             asked in prop::collection::btree_set(0u16..300, 0..200),
         ) {
-            let mut tree = Tree::new();
+            let mut tree = Tree::default();
             there.iter().for_each(|key| _ = tree.insert(*key, 0));
             let before = tree.clone();
             let with_number = asked.iter().map(|key| (*key, u32::from(*key) + 1));
@@ -376,7 +346,7 @@ mod tests {
             before in prop::collection::vec(0u16..60, 0..80),
             after in prop::collection::vec((0u8..3, 0u16..60), 0..80),
         ) {
-            let mut tree: Tree = CowTree::new();
+            let mut tree: Tree = CowTree::default();
             for key in before {
                 tree.insert(key, u32::from(key));
             }
@@ -395,7 +365,7 @@ mod tests {
 
     #[test]
     fn a_write_after_a_clone_copies_one_path_only() {
-        let mut tree: CowTree<u32, u32> = (0..10_000).fold(CowTree::new(), |mut tree, n| {
+        let mut tree: CowTree<u32, u32> = (0..10_000).fold(CowTree::default(), |mut tree, n| {
             tree.insert(n, n);
             tree
         });
@@ -408,7 +378,7 @@ mod tests {
 
     #[test]
     fn a_full_node_splits_in_the_middle_as_in_etcd() {
-        let mut tree: CowTree<u32, ()> = CowTree::new();
+        let mut tree: CowTree<u32, ()> = CowTree::default();
         (0..63).for_each(|n| assert_eq!(tree.insert(n, ()), None));
         assert_eq!(tree.shape().len(), 1, "63 keys fit into one node of degree 32");
         tree.insert(63, ());

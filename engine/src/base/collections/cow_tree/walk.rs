@@ -60,50 +60,6 @@ impl<'a, K, V> Iterator for Ascend<'a, K, V> {
     }
 }
 
-/// Keys and values in descending order. A frame `(node, i)` yields item `i − 1` next.
-pub(super) struct Descend<'a, K, V> {
-    stack: Stack<'a, K, V>,
-}
-
-impl<'a, K, V> Descend<'a, K, V> {
-    /// Walks through the items that aren't above `upper`.
-    pub(super) fn from<Q>(mut next: Option<&'a Rc<Node<K, V>>>, upper: Bound<&Q>) -> Self
-    where
-        Q: Ord + ?Sized,
-        K: Borrow<Q>,
-    {
-        let mut stack: Stack<'a, K, V> = Vec::new();
-        while let Some(node) = next {
-            let i = node.items.partition_point(|(key, _)| !is_above(key.borrow(), upper));
-            stack.push((node, i));
-            next = node.children.get(i);
-        }
-        Descend { stack }
-    }
-}
-
-impl<'a, K, V> Iterator for Descend<'a, K, V> {
-    type Item = (&'a K, &'a V);
-
-    fn next(&mut self) -> Option<Self::Item> {
-        loop {
-            let (node, i) = self.stack.last_mut()?;
-            if *i == 0 {
-                self.stack.pop();
-                continue;
-            }
-            *i -= 1;
-            let (key, value) = &node.items[*i];
-            let mut next = node.children.get(*i);
-            while let Some(node) = next {
-                self.stack.push((node, node.items.len()));
-                next = node.children.last();
-            }
-            return Some((key, value));
-        }
-    }
-}
-
 pub(super) fn is_below<Q: Ord + ?Sized>(key: &Q, lower: Bound<&Q>) -> bool {
     match lower {
         Bound::Included(lower) => key < lower,

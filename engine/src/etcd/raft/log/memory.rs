@@ -187,18 +187,6 @@ impl MemoryStorage {
         Ok(&self.chunks[at / CHUNK][at % CHUNK])
     }
 
-    /// Appends the entries `low..high` to `out`, up to `size` bytes. The first entry is always included.
-    /// Returns the size of the entries in bytes.
-    pub fn entries(
-        &self,
-        low: Index,
-        high: Index,
-        size: u64,
-        out: &mut Vec<Entry>,
-    ) -> Result<u64, StorageError> {
-        super::copy_entries((low..high).map(|index| self.entry(index)), size, out)
-    }
-
     fn truncate_to(&mut self, last: Index) {
         if last >= self.last {
             return;
@@ -298,7 +286,8 @@ mod tests {
         storage.append(&entries(1..=5, 1)).unwrap();
         let take = |size| {
             let mut out = Vec::new();
-            storage.entries(1, 6, size, &mut out).map(|_| out.len())
+            let entries = (1..6).map(|index| storage.entry(index));
+            crate::etcd::raft::log::copy_entries(entries, size, &mut out).map(|_| out.len())
         };
         assert_eq!((take(0), take(12), take(17), take(u64::MAX)), (Ok(1), Ok(2), Ok(2), Ok(5)));
     }

@@ -54,11 +54,6 @@ impl Majority {
         }
     }
 
-    /// Removes all members.
-    pub fn clear(&mut self) {
-        self.0.clear();
-    }
-
     /// Returns true if `id` is a member.
     pub fn contains(&self, id: NodeId) -> bool {
         self.0.binary_search(&id).is_ok()

@@ -67,7 +67,8 @@ impl std::error::Error for CodecError {}
 
 impl InternalRaftRequest {
     /// Returns the bytes for the raft log; see [`encode`].
-    pub fn encode(&self) -> Option<Bytes> {
+    #[cfg(test)]
+    pub(crate) fn encode(&self) -> Option<Bytes> {
         encode(self.id, &self.sender, &self.request)
     }
 

@@ -25,7 +25,7 @@ use super::{
 };
 use crate::base::stable_sort::Order;
 use crate::{
-    base::{Index, Release, Sink, Time, V3_5_16},
+    base::{Index, Release, Sink, Time},
     etcd::{
         lease::{self, LeaseId, Lessor},
         mvcc::{
@@ -96,9 +96,11 @@ impl Reasons {
 ///
 /// # Errors
 /// The same errors as etcd's.
-pub fn apply(store: &mut Store, request: &Request) -> Result<Response, RpcError> {
+#[cfg(test)]
+pub(crate) fn apply(store: &mut Store, request: &Request) -> Result<Response, RpcError> {
     let (mut empty, mut reasons) = (applied::Applied::default(), Reasons::new(false));
-    let mut applier = Applier { store, ..empty.applier(&V3_5_16, Time(0), &mut reasons) };
+    let mut applier =
+        Applier { store, ..empty.applier(&crate::base::V3_5_16, Time(0), &mut reasons) };
     applier.backend(request).map_err(|failure| match failure {
         Failure::Refused(error) => error,
         Failure::Fatal(fatal) => panic!("{fatal}"),

@@ -30,9 +30,9 @@ jobs:
     timeout-minutes: 45
     container: rust:bookworm
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
           cache-dependency-path: static/programs/go.sum
@@ -45,7 +45,7 @@ jobs:
       image: rust:bookworm
       options: --init
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
       - run: .ci/run native ${{ env.FULL }}
 
@@ -56,7 +56,7 @@ jobs:
       image: rust:bookworm
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
       # Firefox refuses a home that belongs to another user
       - run: HOME=/root .ci/run browsers ${{ env.FULL }}
@@ -75,7 +75,7 @@ jobs:
         with:
           path: dist
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: page
           path: dist/etcdscope.html
@@ -99,7 +99,7 @@ jobs:
     runs-on: ${{ matrix.system }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
       - run: cargo check --locked --workspace --all-targets
       - run: cargo test --locked
@@ -136,9 +136,9 @@ jobs:
     container: ${{ matrix.container }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: page
           path: dist
@@ -148,7 +148,7 @@ jobs:
           ETCDSCOPE_PAGE="$GITHUB_WORKSPACE/dist/etcdscope.html" cargo build --locked --release --package cluster
           cp static/licenses/cluster.txt licenses.txt
           tar -czf etcdscope-cluster-${{ matrix.name }}.tar.gz LICENSE NOTICE licenses.txt -C target/release etcdscope-cluster${{ matrix.suffix }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.name }}
           path: etcdscope-cluster-*.tar.gz
@@ -163,7 +163,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: |

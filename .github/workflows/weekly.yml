@@ -22,9 +22,9 @@ jobs:
       # the drills slow down a real disk with strace
       options: --init --shm-size=2g --cap-add=SYS_PTRACE
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
           cache: false

@@ -12,11 +12,11 @@ runs:
         apt-get update
     - shell: bash
       run: rustup toolchain install
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
     - uses: Swatinem/rust-cache@v2
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: |
           .tools/bin

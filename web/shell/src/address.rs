@@ -13,42 +13,47 @@ pub const FLAGS: [&str; 4] =
 pub const CLIENT_PORTS: usize = 23_790;
 pub const PEER_PORTS: usize = 23_800;
 
-/// The client ports in etcd's guide to a local cluster, with their members. Its first member is at
-/// 2379, which the lab forwards by itself.
-const GUIDE_PORTS: [(&str, usize); 2] = [("22379", 2), ("32379", 3)];
+/// The client ports that guides to a local cluster use, with their members. 2379 isn't among them,
+/// because the lab forwards it by itself.
+const GUIDE_PORTS: [(u16, usize); 3] = [(12379, 1), (22379, 2), (32379, 3)];
 
-/// An address that no member has.
-pub struct Foreign<'a> {
+/// The parts of an address, such as `db-1=http://10.0.0.1:2380/`.
+pub struct Address<'a> {
     /// The `name=` of `--initial-cluster`.
     pub label: &'a str,
     pub host: &'a str,
+    pub port: u16,
     pub path: &'a str,
-    /// The member that the port stands for. Without one, the host decides.
-    pub member: Option<usize>,
 }
 
-/// Returns the parts of an address, if it's on another machine or has one of the guide's ports.
-pub fn foreign(address: &str) -> Option<Foreign<'_>> {
-    let (before, rest) = address.split_once("://").unwrap_or(("", address));
-    let label = before.find('=').map_or("", |at| &before[..=at]);
-    let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-    let (host, port) = authority.rsplit_once(':')?;
-    let is_local =
-        ["", "localhost", "0.0.0.0", "[::1]"].contains(&host) || host.starts_with("127.");
-    let is_host = host.chars().all(|c| c.is_ascii_alphanumeric() || ".-_[]:".contains(c));
-    if is_local {
-        let (_, member) = GUIDE_PORTS.into_iter().find(|(known, _)| *known == port)?;
-        return Some(Foreign { label, host, path, member: Some(member) });
+impl Address<'_> {
+    pub fn parse(address: &str) -> Option<Address<'_>> {
+        let (before, rest) = address.split_once("://").unwrap_or(("", address));
+        let label = before.find('=').map_or("", |at| &before[..=at]);
+        let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+        let (host, port) = authority.rsplit_once(':')?;
+        let is_host = host.chars().all(|c| c.is_ascii_alphanumeric() || ".-_[]:".contains(c));
+        is_host.then_some(Address { label, host, port: port.parse().ok()?, path })
     }
-    (is_host && port.parse::<u16>().is_ok()).then_some(Foreign { label, host, path, member: None })
+
+    pub fn is_local(&self) -> bool {
+        ["", "localhost", "0.0.0.0", "[::]", "[::1]"].contains(&self.host)
+            || self.host.starts_with("127.")
+    }
 }
 
-/// Returns the member that listens at a local address, such as `http://127.0.0.1:23804`.
-pub fn local_member(address: &str) -> Option<usize> {
-    if let Some(foreign) = foreign(address) {
-        return foreign.member;
-    }
-    let port: usize = address.trim_end_matches('/').rsplit_once(':')?.1.parse().ok()?;
+/// Returns true if a member stands in for this address, even in a terminal that hasn't started one.
+pub fn is_foreign(address: &str) -> bool {
+    Address::parse(address).is_some_and(|it| !it.is_local() || guide_member(it.port).is_some())
+}
+
+/// Returns the member that has this port in guides to a local cluster.
+pub fn guide_member(port: u16) -> Option<usize> {
+    GUIDE_PORTS.into_iter().find(|(known, _)| *known == port).map(|(_, member)| member)
+}
+
+/// Returns the member that listens at one of the lab's own ports, such as 23804.
+pub fn member_at(port: usize) -> Option<usize> {
     let member = port.checked_sub(if port > PEER_PORTS { PEER_PORTS } else { CLIENT_PORTS })?;
     (1..100).contains(&member).then_some(member)
 }
@@ -91,6 +96,11 @@ impl Hosts {
     /// Returns true if a member was started or added under this name.
     pub fn is_bound(&self, host: &str) -> bool {
         self.bound.contains(host)
+    }
+
+    /// Returns true if a member was started or added under any name.
+    pub fn has_name(&self, member: usize) -> bool {
+        self.bound.iter().any(|host| self.get(host) == Some(member))
     }
 
     /// Makes the names and addresses of one machine stand for one member.

@@ -1,6 +1,6 @@
 //! Finds the commands in a block from a tutorial. Below a prompt, a line without one is the output
-//! that the author got, and so is a line that is marked with `> `. The lines below `txn` or a
-//! command that asks for a password are its input.
+//! that the author got, and so is a line that is marked with `> ` or reads like one of etcdctl's
+//! answers. The lines below `txn` or a command that asks for a password are its input.
 
 use crate::password::{self, PastedPasswords};
 use crate::pasted::{Cleaned, Open, has_prompt};
@@ -37,7 +37,7 @@ pub fn read(text: &str, is_verb: fn(&str) -> bool) -> Tutorial {
             let is_output = if tutorial.has_prompts {
                 line == *whole || is_marked(whole)
             } else {
-                lines.len() > 1 && above.is_followed_by_output(line, is_verb)
+                lines.len() > 1 && above.is_followed_by_output(line, rest.first(), is_verb)
             };
             if is_output {
                 let is_blank =
@@ -57,8 +57,11 @@ pub fn read(text: &str, is_verb: fn(&str) -> bool) -> Tutorial {
         let outline = &tutorial.commands.outline[start..];
         nesting.read(outline);
         if !outline.trim().is_empty() {
-            let is_request = outline.contains("etcdctl") || command_words(outline).any(is_verb);
-            above = if is_request { Above::Request } else { Above::Other };
+            above = match outline.contains("etcdctl") {
+                true => Above::Etcdctl,
+                false if command_words(outline).any(is_verb) => Above::Request,
+                false => Above::Other,
+            };
         }
         // as in bash, a command in a loop can't read the loop's own lines
         if !was_nested && !nesting.is_open() {
@@ -76,7 +79,9 @@ pub fn read(text: &str, is_verb: fn(&str) -> bool) -> Tutorial {
 /// What is above a line, in a text without prompts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Above {
-    /// A command of etcdctl or of the lab.
+    /// A command with the word `etcdctl`, as tutorials write it.
+    Etcdctl,
+    /// A command of the lab, or one of etcdctl without that word.
     Request,
     Output,
     /// The result of a transaction, whose keys and values may look like anything.
@@ -85,20 +90,60 @@ enum Above {
 }
 
 impl Above {
-    fn is_followed_by_output(self, line: &str, is_verb: fn(&str) -> bool) -> bool {
+    fn is_followed_by_output(
+        self,
+        line: &str,
+        next: Option<&&str>,
+        is_verb: fn(&str) -> bool,
+    ) -> bool {
         // an alias or a variable may stand for etcdctl
         let is_command = || {
             txn::is_command(line)
                 || wanted::begins_with_program(line)
                 || line.split_whitespace().take(2).any(is_verb)
         };
+        let is_output = is_marked(line) || is_answer(line, next);
+        // a key, a count or `OK`. Several words may be a command that we don't have
+        let is_word = line.split_whitespace().count() == 1 && !line.trim().starts_with(['#', '(']);
         txn::is_result(line)
             || match self {
-                Above::Request => is_marked(line),
-                Above::Output => is_marked(line) || !is_command(),
+                Above::Etcdctl => is_output || is_word && !is_command(),
+                Above::Request => is_output,
+                Above::Output => is_output || !is_command(),
                 Above::TxnResult => !txn::is_command(line),
                 Above::Other => false,
             }
+    }
+}
+
+/// How those answers of etcdctl begin that have several words and no ID.
+const ANSWERS: [&str; 12] = [
+    "Authentication ",
+    "Error: ",
+    "Finished defragmenting ",
+    "Leadership transferred ",
+    "Member ",
+    "Role ",
+    "Snapshot saved ",
+    "User ",
+    "\"ClusterID\" ",
+    "compacted revision ",
+    "found ",
+    "memberID:",
+];
+
+/// Returns true if a line reads like one of etcdctl's answers. No command does.
+fn is_answer(line: &str, next: Option<&&str>) -> bool {
+    let is_json = |text: &str| text.trim_start().starts_with(['"', '{']);
+    let is_id = |word: &str| word.len() > 8 && word.chars().all(|c| c.is_ascii_hexdigit());
+    let line = line.trim();
+    match line.split_whitespace().take(3).collect::<Vec<_>>()[..] {
+        ["{" | "["] => next.is_some_and(|next| is_json(next)),
+        ["lease", id, ..] => is_id(id),
+        [_, "is", "healthy:" | "unhealthy:"] => true,
+        // a row of `member list` or `endpoint status`
+        [first, second, _] if first.ends_with(',') && second.ends_with(',') => true,
+        _ => ["{\"", "[{"].iter().chain(&ANSWERS).any(|start| line.starts_with(start)),
     }
 }
 

@@ -7,7 +7,7 @@ const NAMES: &str = "! [ [[ { awk base64 bash case cat cd chmod chown cp crictl 
     egrep env etcd false fgrep for function grep head hostname if journalctl jq kubectl ls mkdir \
     mv nerdctl oc paste podman printenv printf pwd sed seq service sh sleep sort source ssh sudo \
     systemctl tail tee test time timeout touch tr true uniq until wait wc while xargs alias \
-    docker-compose goreman";
+    docker-compose goreman Start-Sleep";
 
 /// Programs for which the shell says that there's no editor.
 const EDITORS: &str = "vi vim nvim nano pico emacs gedit sudoedit";
@@ -178,7 +178,7 @@ pub fn is_wanted(words: &[&str], has_shell: bool) -> bool {
         "exit" | "logout" => has_shell,
         _ => name.contains('/') || is_program(name),
     };
-    let has_foreign = |list: &str| list.split(',').any(|one| address::foreign(one).is_some());
+    let has_foreign = |list: &str| list.split(',').any(address::is_foreign);
     let is_foreign = |(word, before): (&&str, &&str)| match word.split_once('=') {
         _ if *name == "curl" || address::FLAGS.contains(before) => has_foreign(word),
         Some(("ETCDCTL_ENDPOINTS", list)) => has_foreign(list),

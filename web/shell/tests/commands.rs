@@ -42,7 +42,8 @@ fn wrappers_choose_a_machine_and_have_their_own_variables() {
         ),
         ("X=1; put city $'Z\\u00fcrich'", &["etcdctl put city Zürich"]),
         ("alias e='etcdctl -w json'\ne get a", &["etcdctl -w json get a"]),
-        ("etcd --name n4 &\netcd --data-dir /new", &["start n4", "restart n1 --data-dir=/new"]),
+        ("etcd --name n4 &\netcd --data-dir /new", &["start n4"]),
+        ("shutdown n1; etcd --data-dir /new", &["shutdown n1", "restart n1 --data-dir=/new"]),
         (
             "watch -n1 get a",
             &["etcdctl get a", "run 1s", "etcdctl get a", "run 1s", "etcdctl get a"],

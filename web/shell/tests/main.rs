@@ -34,7 +34,8 @@ fn run(text: &str) -> Ran {
 /// Does the same in a lab that has these files.
 fn run_with(text: &str, files: Vec<File>) -> Ran {
     let words = |text: &str| text.split(' ').map(String::from).collect();
-    let (verbs, requests) = (words("partition cut expect export run"), words("put get watch"));
+    let (verbs, requests) =
+        (words("partition cut expect export run shutdown"), words("put get watch"));
     let mut lab = Lab {
         running: vec![true; 3],
         verbs,

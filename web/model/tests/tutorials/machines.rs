@@ -43,7 +43,7 @@ fn connecting_one_container_leaves_another_disconnected() {
 fn the_guide_to_a_local_cluster_works() {
     let mut tab = start();
     for (line, answer) in [
-        ("goreman -f Procfile start", "etcd is running on n3"),
+        ("goreman -f Procfile start", "the cluster is already running"),
         ("goreman run stop etcd2", "shutdown n2"),
         ("etcdctl put sail up", "OK"),
         ("etcdctl --endpoints=localhost:22379 get sail", "context deadline exceeded"),
@@ -62,7 +62,7 @@ fn the_guide_to_a_local_cluster_works() {
 #[test]
 fn any_other_port_gets_a_reason_at_once() {
     for (line, has_reason) in [
-        ("get a --endpoints=localhost:12379", true),
+        ("get a --endpoints=localhost:2479", true),
         ("get a --endpoints=n1,127.0.0.1:23795 | cat", true),
         ("curl localhost:4001/health", true),
         ("get a --endpoints=n2,localhost:2379,:23793", false),

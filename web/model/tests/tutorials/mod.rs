@@ -1,6 +1,7 @@
 //! Tutorials, typed and pasted into the page as they're printed.
 
 mod drill;
+mod first_lines;
 mod machines;
 mod order;
 mod passwords;

@@ -46,10 +46,11 @@ impl Shell {
         self.lab.borrow().running.get(member - 1) == Some(&true)
     }
 
-    /// `docker stop` and its like, for each container that is named.
+    /// `docker stop` and its like, for each container that is named. Without names, compose means all.
     pub(super) async fn control_containers(
         &self,
         name: &str,
+        is_compose: bool,
         verb: &str,
         args: &[&str],
         io: &Io,
@@ -65,8 +66,20 @@ impl Shell {
         };
         let has_no_grace = ["stop", "restart"].contains(&verb) && flags.value('t') == Some("0");
 
+        let mut members = self.members_in(name, &flags.words)?;
+        if is_compose && members.is_empty() {
+            members = self.cluster_members();
+            let is_paused = |member: &usize| self.lab.borrow().paused.contains(member);
+            members.retain(|member| match verb {
+                "kill" => self.is_running(*member),
+                "pause" => self.is_running(*member) && !is_paused(member),
+                "unpause" => is_paused(member),
+                _ => true,
+            });
+        }
+
         let mut code = 0;
-        for member in self.members_in(name, &flags.words)? {
+        for member in members {
             if has_no_grace && self.is_running(member) {
                 self.ask(format!("crash n{member}"), io).await?;
             }
@@ -113,21 +126,38 @@ impl Shell {
     /// Runs the members of etcd's guide to a local cluster.
     pub(super) async fn goreman(&self, args: &[&str], io: &Io) -> Status {
         let flags = Flags::leading("goreman", args, "", "f")?;
-        let (verb, members): (&str, Vec<usize>) = match &flags.words[..] {
-            ["start"] => ("start", (1..=self.lab.borrow().running.len()).collect()),
+        match &flags.words[..] {
+            ["start"] => {
+                self.session.borrow_mut().ports.are_in_file = true;
+                self.start_cluster(io).await
+            }
             [verb @ "start", names @ ..]
             | ["run", verb @ ("stop" | "start" | "restart"), names @ ..]
                 if !names.is_empty() =>
             {
-                (verb, self.members_in("goreman", names)?)
+                self.control_each(verb, self.members_in("goreman", names)?, io).await
             }
-            _ => {
-                return Err(
-                    unsupported("goreman", &args.join(" "), "goreman run stop etcd2").into()
-                );
-            }
-        };
+            _ => Err(unsupported("goreman", &args.join(" "), "goreman run stop etcd2").into()),
+        }
+    }
 
+    /// Returns the machines whose member is still part of the cluster.
+    pub(super) fn cluster_members(&self) -> Vec<usize> {
+        (1..=self.lab.borrow().running.len()).filter(|member| !self.is_removed(*member)).collect()
+    }
+
+    /// Starts the members that are down.
+    pub(super) async fn start_cluster(&self, io: &Io) -> Status {
+        let mut down = self.cluster_members();
+        down.retain(|member| !self.is_running(*member));
+        if down.is_empty() {
+            return self
+                .note(text!("the cluster is already running: type status to see its members"));
+        }
+        self.control_each("start", down, io).await
+    }
+
+    pub(super) async fn control_each(&self, verb: &str, members: Vec<usize>, io: &Io) -> Status {
         let mut code = 0;
         for member in members {
             code = code.max(self.control(verb, member, io).await?);
@@ -137,8 +167,12 @@ impl Shell {
 
     /// Stops, starts or restarts a member.
     pub(super) async fn control(&self, verb: &str, member: usize, io: &Io) -> Status {
+        if verb == "start" && self.is_running(member) {
+            return self.note(text!("etcd is already running on n{}", member));
+        }
+
         let mut code = 0;
-        if verb != "start" && self.is_running(member) {
+        if self.is_running(member) {
             code = self.shut_down(member, io).await?;
         }
         if verb != "stop" && !self.is_running(member) {

@@ -1,8 +1,9 @@
 //! Turns `etcdctl`, `etcdutl`, `curl` and the lab's own commands into lines for the host.
 
 use super::io::{Io, Sink};
+use super::ports::local_ports;
 use super::{Session, Shell, Status, too_many, wrappers::values};
-use crate::address::{self, CLIENT_PORTS, PEER_PORTS, named_member};
+use crate::address::{self, Address, CLIENT_PORTS, PEER_PORTS, member_at, named_member};
 use crate::messages::{Captured, Event};
 use crate::wanted::{is_program, operands};
 use crate::{Text, password, syntax::own_signs};
@@ -34,6 +35,15 @@ pub fn quote(word: &str, signs: &str) -> String {
         }
     }
     quoted + "'"
+}
+
+/// Names our command for `Start-Sleep`, which tutorials for Windows put between their steps.
+fn no_powershell(name: &str, args: &[&str]) -> Text {
+    let ours = match args {
+        [unit, time] if unit.starts_with("-m") || unit.starts_with("-M") => format!("run {time}ms"),
+        _ => format!("sleep {}", args.last().unwrap_or(&"1")),
+    };
+    text!("there's no program called {} here: did you mean {}?", name, ours)
 }
 
 impl Shell {
@@ -92,6 +102,7 @@ impl Shell {
                 self.ask(words.join(" "), io).await
             }
             _ if is_request || name.starts_with('-') => self.etcdctl(None, &words, io).await,
+            "Start-Sleep" => Err(no_powershell(name, args).into()),
             _ => Err(self.no_program(name).into()),
         }
     }
@@ -119,7 +130,8 @@ impl Shell {
             self.exported().iter().filter(|(name, _)| name.starts_with("ETCDCTL_") && !is_etcdutl)
         {
             let is_address = name == "ETCDCTL_ENDPOINTS";
-            let value = if is_address { self.mapped(value, CLIENT_PORTS) } else { value.clone() };
+            let value =
+                if is_address { self.mapped_flag("--endpoints", value) } else { value.clone() };
             line.push(format!("{name}={}", quote(&value, "")));
         }
         let machine = self.session.borrow().scope.machine.map(|member| format!("n{member}: "));
@@ -130,11 +142,10 @@ impl Shell {
             self.add_host(name, &values(args, "--peer-urls").join(","));
         }
         for (word, before) in args.iter().zip([&""].into_iter().chain(args)) {
-            let ports = |flag| if flag == "--endpoints" { CLIENT_PORTS } else { PEER_PORTS };
             let word = match word.split_once('=') {
-                _ if address::FLAGS.contains(before) => self.mapped(word, ports(*before)),
+                _ if address::FLAGS.contains(before) => self.mapped_flag(before, word),
                 Some((flag, list)) if address::FLAGS.contains(&flag) => {
-                    format!("{flag}={}", self.mapped(list, ports(flag)))
+                    format!("{flag}={}", self.mapped_flag(flag, list))
                 }
                 _ if is_etcdutl || operands.first() == Some(&"snapshot") => self.absolute(word),
                 _ => word.to_string(),
@@ -192,23 +203,63 @@ impl Shell {
     /// Gives the host of a new member a machine: the one that its name says, or one that isn't used yet.
     fn add_host(&self, name: &str, urls: &str) {
         let bare = address::without_brackets(urls);
-        let Session { hosts, peer_urls, added_names, .. } = &mut *self.session.borrow_mut();
-        if let Some(member) = bare.split(',').find_map(address::local_member) {
+        let Session { hosts, ports, peer_urls, added_names, .. } = &mut *self.session.borrow_mut();
+        if let Some(member) = local_ports(bare.split(',')).find_map(|port| member_at(port.into())) {
             hosts.bind(&[name], member);
             added_names.insert(member, name.into());
             return;
         }
-        let Some(address) = bare.split(',').find_map(address::foreign) else { return };
+
+        // outside a tutorial with its own ports, an unknown one is a mistake that etcd has to show
+        let is_meant = |address: &Address| !address.is_local() || ports.are_chosen();
+        let Some(address) = bare.split(',').filter_map(Address::parse).find(is_meant) else {
+            return;
+        };
+        let known = match address.is_local() {
+            true => ports.get(address.port).and_then(member_at),
+            false => hosts.get(address.host),
+        };
+        let is_taken = known.is_some_and(|member| self.is_running(member));
+        if is_taken && address.is_local() {
+            return;
+        }
+
         let unused = self.lab.borrow().running.len() + 1;
-        let known = hosts.get(address.host).filter(|member| !self.is_running(*member));
-        let member = named_member(name).or(named_member(address.host)).or(known).unwrap_or(unused);
-        hosts.bind(&[name, address.host], member);
+        let vacant = if is_taken { None } else { known };
+        let member = named_member(name).or(named_member(address.host)).or(vacant).unwrap_or(unused);
+        if address.is_local() {
+            ports.bind(address.port, PEER_PORTS + member);
+            hosts.bind(&[name], member);
+        } else {
+            hosts.bind(&[name, address.host], member);
+        }
         added_names.insert(member, name.into());
         peer_urls.insert(member, urls.into());
     }
 
+    /// Maps the value of one of [`address::FLAGS`].
+    fn mapped_flag(&self, flag: &str, list: &str) -> String {
+        if flag != "--endpoints" {
+            return self.mapped(list, PEER_PORTS);
+        }
+        // curl gets no such guess, because its port may be another program's
+        for port in local_ports(list.split(',')) {
+            self.session.borrow_mut().ports.guess(port, self.lab.borrow().running.len());
+        }
+        self.mapped(list, CLIENT_PORTS)
+    }
+
+    /// Returns the lab's port that stands in for an address. Another machine gets one from `base` on.
+    fn lab_port(&self, address: &Address, base: usize) -> Option<usize> {
+        let mut session = self.session.borrow_mut();
+        if address.is_local() {
+            return session.ports.get(address.port);
+        }
+        Some(base + session.hosts.member(address.host, self.lab.borrow().running.len()))
+    }
+
     /// Replaces the foreign addresses in a list with those of members, and says so.
-    fn mapped(&self, list: &str, ports: usize) -> String {
+    fn mapped(&self, list: &str, base: usize) -> String {
         let (mut all, mut old, mut new) = (Vec::new(), Vec::new(), Vec::new());
         let bare = address::without_brackets(list);
         // without a scheme, etcdctl doesn't read the address as a URL
@@ -219,16 +270,14 @@ impl Shell {
             ));
         }
         for one in bare.split(',') {
-            let Some(address::Foreign { label, host, path, member }) = address::foreign(one) else {
+            let mapped = Address::parse(one).and_then(|it| Some((self.lab_port(&it, base)?, it)));
+            let Some((port, Address { label, path, .. })) = mapped else {
                 all.push(one.to_string());
                 continue;
             };
-            let members = self.lab.borrow().running.len();
-            let member =
-                member.unwrap_or_else(|| self.session.borrow_mut().hosts.member(host, members));
-            all.push(format!("{label}http://127.0.0.1:{}{path}", ports + member));
+            all.push(format!("{label}http://127.0.0.1:{port}{path}"));
             old.push(&one[label.len()..one.len() - path.len()]);
-            new.push(format!("n{member}"));
+            new.extend(member_at(port).map(|member| format!("n{member}")));
         }
         if !old.is_empty() {
             let _ =

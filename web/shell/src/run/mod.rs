@@ -6,11 +6,13 @@ mod builtins;
 mod config;
 mod containers;
 mod control;
+mod docker;
 mod etcd;
 mod expand;
 mod folders;
 mod io;
 mod listing;
+mod ports;
 mod server;
 mod server_flags;
 mod state;
@@ -41,6 +43,7 @@ pub struct Session {
     outer: Vec<Scope>,
     files: BTreeMap<String, Buffer>,
     hosts: Hosts,
+    ports: ports::Ports,
     /// The foreign addresses with which members were added or started.
     peer_urls: BTreeMap<usize, String>,
     /// The names with which members were added. etcd only learns a name when the member starts.

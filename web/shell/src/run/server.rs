@@ -1,18 +1,23 @@
 //! `etcd …` starts a member. The command's name and addresses say which one, and from then on they
 //! all stand for that member.
 
+use super::docker::Container;
+use super::ports::{DEFAULT_PEER_PORT, local_ports};
 use super::server_flags::{CLUSTER, DATA_DIR, FORCE, FlagError, NAME, PEER_URLS, ServerFlags};
 use super::{Shell, Status, etcd::quote, folders, io::Io};
-use crate::address::{self, named_member};
+use crate::address::{Address, CLIENT_PORTS, PEER_PORTS, member_at, named_member};
 
 /// The flags with a member's own addresses.
-const ADDRESSES: [&str; 4] =
-    [PEER_URLS, "listen-peer-urls", "advertise-client-urls", "listen-client-urls"];
+const PEER_ADDRESSES: [&str; 2] = [PEER_URLS, "listen-peer-urls"];
+const CLIENT_ADDRESSES: [&str; 2] = ["advertise-client-urls", "listen-client-urls"];
 
-/// The name of a machine's member, and its addresses with the one for peers first.
+/// The names and addresses of a machine's member.
+#[derive(Default)]
 struct Identity<'a> {
     name: Option<&'a str>,
-    urls: Vec<&'a str>,
+    container: Option<&'a Container<'a>>,
+    peer_urls: Vec<&'a str>,
+    client_urls: Vec<&'a str>,
 }
 
 /// Returns the names and addresses in `--initial-cluster`. A name may have several addresses.
@@ -21,8 +26,12 @@ fn initial_cluster(flags: &ServerFlags) -> Vec<Identity<'_>> {
     let pairs = flags.get(CLUSTER).unwrap_or_default().split(',');
     for (name, url) in pairs.filter_map(|pair| pair.split_once('=')) {
         match members.iter_mut().find(|member| member.name == Some(name)) {
-            Some(member) => member.urls.push(url),
-            None => members.push(Identity { name: Some(name), urls: vec![url] }),
+            Some(member) => member.peer_urls.push(url),
+            None => members.push(Identity {
+                name: Some(name),
+                peer_urls: vec![url],
+                ..Identity::default()
+            }),
         }
     }
     members
@@ -30,31 +39,70 @@ fn initial_cluster(flags: &ServerFlags) -> Vec<Identity<'_>> {
 
 impl<'a> Identity<'a> {
     /// Returns the identity of the member that these flags start.
-    fn of(flags: &'a ServerFlags) -> Identity<'a> {
+    fn of(flags: &'a ServerFlags, container: &'a Container<'a>) -> Identity<'a> {
         let name = flags.get(NAME);
         let listed = initial_cluster(flags).into_iter().filter(|member| member.name == name);
-        let own = ADDRESSES.iter().filter_map(|flag| flags.get(flag)).flat_map(|it| it.split(','));
-        Identity { name, urls: listed.flat_map(|member| member.urls).chain(own).collect() }
+        let urls = |of: [&'static str; 2]| {
+            of.into_iter().filter_map(|flag| flags.get(flag)).flat_map(|list| list.split(','))
+        };
+        Identity {
+            name,
+            container: Some(container),
+            peer_urls: listed.flat_map(|it| it.peer_urls).chain(urls(PEER_ADDRESSES)).collect(),
+            client_urls: urls(CLIENT_ADDRESSES).collect(),
+        }
+    }
+
+    /// Returns the member's name, and that of its container.
+    fn names(&self) -> impl Iterator<Item = &'a str> {
+        self.name.into_iter().chain(self.container.and_then(|container| container.name))
+    }
+
+    /// Returns the addresses, with those for peers first.
+    fn urls(&self) -> impl Iterator<Item = &'a str> {
+        self.peer_urls.iter().chain(&self.client_urls).copied()
     }
 
     /// Returns the hosts that aren't local, each with its address.
     fn hosts(&self) -> impl Iterator<Item = (&'a str, &'a str)> {
-        self.urls.iter().filter_map(|url| {
-            let foreign = address::foreign(url).filter(|it| it.member.is_none())?;
-            Some((foreign.host, *url))
+        self.urls().filter_map(|url| {
+            let address = Address::parse(url).filter(|it| !it.is_local())?;
+            Some((address.host, url))
         })
+    }
+
+    /// Returns the local ports, each with the base of the lab's ports for its purpose.
+    fn ports(&self) -> Vec<(u16, usize)> {
+        let of_peers = local_ports(self.peer_urls.iter().copied()).map(|it| (it, PEER_PORTS));
+        let of_clients = local_ports(self.client_urls.iter().copied()).map(|it| (it, CLIENT_PORTS));
+        let mut ports: Vec<(u16, usize)> = of_peers.chain(of_clients).collect();
+
+        for &(outside, inside) in self.container.iter().flat_map(|it| &it.published) {
+            let is_for_peers = inside == DEFAULT_PEER_PORT || ports.contains(&(inside, PEER_PORTS));
+            ports.push((outside, if is_for_peers { PEER_PORTS } else { CLIENT_PORTS }));
+        }
+        ports
     }
 }
 
 /// Returns true for a flag that chooses the member or its disk. The lab gets all others.
 fn is_about_identity(flag: &str) -> bool {
     [NAME, DATA_DIR, FORCE].contains(&flag)
-        || ADDRESSES.contains(&flag)
+        || PEER_ADDRESSES.contains(&flag)
+        || CLIENT_ADDRESSES.contains(&flag)
         || flag.starts_with(CLUSTER)
 }
 
+/// Returns the other flags as `restart` takes them, each with its name.
+fn settings(flags: &ServerFlags) -> impl Iterator<Item = (String, String)> {
+    flags.iter().filter(|(name, _)| !is_about_identity(name)).map(|(name, value)| {
+        let value = value.map(|value| format!("={}", quote(value, "")));
+        (name.to_string(), format!("--{name}{}", value.unwrap_or_default()))
+    })
+}
+
 impl Shell {
-    pub(super) async fn server(&self, args: &[&str], io: &Io) -> Status {
+    pub(super) async fn server(&self, args: &[&str], container: &Container<'_>, io: &Io) -> Status {
         let asks_for = |flag| {
             args.iter().any(|arg| arg.starts_with('-') && arg.trim_start_matches('-') == flag)
         };
@@ -70,7 +118,7 @@ impl Shell {
                 .write(&io.stdout, &format!("Usage:\n\n  etcd [flags]\n\n{}", lines.concat()));
         }
 
-        let (member, flags) = match self.read_start(args) {
+        let (member, flags) = match self.read_start(args, container) {
             Ok(start) => start,
             Err(FlagError { printed, code }) => {
                 return self.write(&io.stderr, &printed).map(|_| code);
@@ -79,13 +127,18 @@ impl Shell {
         for note in &flags.notes {
             self.note(note.clone())?;
         }
-        self.bind_all(member, &flags)?;
+        self.bind(member, &Identity::of(&flags, container))?;
+        self.bind_peers(member, &flags)?;
         self.start_member(member, &flags, io).await
     }
 
-    fn read_start(&self, args: &[&str]) -> Result<(usize, ServerFlags), FlagError> {
+    fn read_start(
+        &self,
+        args: &[&str],
+        container: &Container<'_>,
+    ) -> Result<(usize, ServerFlags), FlagError> {
         let mut flags = self.server_flags(args)?;
-        let member = self.member_to_start(&flags);
+        let member = self.member_to_start(&flags, &Identity::of(&flags, container));
         flags.check_names(&of_machine(&self.lab.borrow().server_flags, member))?;
         Ok((member, flags))
     }
@@ -100,24 +153,40 @@ impl Shell {
 
     /// Returns the member that a name or one of its addresses already stands for.
     fn known_member(&self, identity: &Identity<'_>) -> Option<usize> {
-        let (lab, hosts) = (self.lab.borrow(), &self.session.borrow().hosts);
-        let of_host = |host: &str| hosts.get(host).or(named_member(host));
+        let (lab, session) = (self.lab.borrow(), self.session.borrow());
+        let of_host = |host: &str| session.hosts.get(host).or(named_member(host));
         let mut known: Vec<usize> =
-            identity.urls.iter().filter_map(|it| address::local_member(it)).collect();
-        if let Some(name) = identity.name {
+            local_ports(identity.urls()).filter_map(|port| member_at(port.into())).collect();
+        for name in identity.names() {
             known.extend((1..).zip(&lab.names).filter(|(_, its)| *its == name).map(|(n, _)| n));
             known.extend(of_host(name));
         }
         known.extend(identity.hosts().filter_map(|(host, _)| of_host(host)));
 
+        // Members on different machines use the same ports, and tutorials number theirs in
+        // different ways. So a port only decides if nothing speaks against it.
+        if known.is_empty() && !self.is_elsewhere(identity) {
+            let is_named = identity.names().next().is_some();
+            let ports = identity.ports().into_iter();
+            let members = ports.filter_map(|(port, _)| member_at(session.ports.get(port)?));
+            known.extend(members.filter(|member| {
+                let is_another = is_named && session.hosts.has_name(*member);
+                !is_another && (*member <= lab.running.len() || self.is_awaited(*member))
+            }));
+        }
+
         // a successor often has the name or the address of the member that it replaces
         known.into_iter().min_by_key(|member| (!self.is_awaited(*member), self.is_removed(*member)))
     }
 
-    fn member_to_start(&self, flags: &ServerFlags) -> usize {
-        let identity = Identity::of(flags);
+    /// Returns true if a member may have a machine of its own, whose ports aren't yours.
+    fn is_elsewhere(&self, identity: &Identity<'_>) -> bool {
+        self.session.borrow().scope.machine.is_some() || identity.hosts().next().is_some()
+    }
+
+    fn member_to_start(&self, flags: &ServerFlags, identity: &Identity<'_>) -> usize {
         let awaited = self.lab.borrow().awaited.first().copied();
-        if let Some(known) = self.known_member(&identity) {
+        if let Some(known) = self.known_member(identity) {
             let is_replaced = flags.joins() && self.is_removed(known) && !self.is_awaited(known);
             return if is_replaced { awaited.unwrap_or(known) } else { known };
         }
@@ -131,7 +200,7 @@ impl Shell {
         }
 
         // `member add` may have been typed elsewhere, and etcd doesn't keep the name in it
-        let host = identity.name.or(identity.hosts().next().map(|(host, _)| host));
+        let host = identity.names().next().or(identity.hosts().next().map(|(host, _)| host));
         if let Some(awaited) = awaited {
             let may_be_meant = match host {
                 Some(_) => !self.session.borrow().added_names.contains_key(&awaited),
@@ -144,9 +213,8 @@ impl Shell {
         host.map_or(self.machine(), |host| self.member_of(host))
     }
 
-    /// Binds the names and addresses in a command: the member's own, and those of its peers.
-    fn bind_all(&self, member: usize, flags: &ServerFlags) -> Status {
-        self.bind(member, &Identity::of(flags))?;
+    /// Binds the names and addresses of the other members in `--initial-cluster`.
+    fn bind_peers(&self, member: usize, flags: &ServerFlags) -> Status {
         for peer in initial_cluster(flags) {
             let Some(name) = peer.name.filter(|name| Some(*name) != flags.get(NAME)) else {
                 continue;
@@ -161,11 +229,21 @@ impl Shell {
 
     fn bind(&self, member: usize, identity: &Identity<'_>) -> Status {
         let hosts: Vec<&str> =
-            identity.name.into_iter().chain(identity.hosts().map(|(host, _)| host)).collect();
+            identity.names().chain(identity.hosts().map(|(host, _)| host)).collect();
         for host in &hosts {
             let before = self.session.borrow().hosts.get(host);
             if before != Some(member) && named_member(host).is_none() {
                 self.note(text!("{} stands for n{} here", host, member))?;
+            }
+        }
+
+        for (port, base) in identity.ports() {
+            if port == DEFAULT_PEER_PORT && self.is_elsewhere(identity) {
+                continue;
+            }
+            let is_new = self.session.borrow_mut().ports.bind(port, base + member);
+            if is_new && base == CLIENT_PORTS {
+                self.note(text!("{} stands for n{} here", format!("localhost:{port}"), member))?;
             }
         }
 
@@ -191,6 +269,10 @@ impl Shell {
 
         // with other flags, the lab would restart a running member, and a real etcd wouldn't
         let was_running = self.is_running(member);
+        if was_running && !is_restored && !flags.is_forced() {
+            self.session.borrow_mut().data_dirs.extend(dir.map(|dir| (member, dir.into())));
+            return self.already_running(member, flags);
+        }
         let mut words = if was_running { Vec::new() } else { self.lasting_flags(member, flags) };
         // without a log, etcd ignores this flag
         if flags.is_forced() && !is_new {
@@ -200,8 +282,7 @@ impl Shell {
             let is_taken_as_own = is_own || is_new || flags.joins();
             if is_restored || !is_taken_as_own {
                 words.push(format!("--{DATA_DIR}={}", quote(dir, "")));
-            }
-            if !is_restored && (is_taken_as_own || was_running) {
+            } else {
                 self.session.borrow_mut().data_dirs.insert(member, dir.into());
             }
         }
@@ -218,15 +299,24 @@ impl Shell {
         Ok(code)
     }
 
+    /// A tutorial begins with this command, so it succeeds.
+    fn already_running(&self, member: usize, flags: &ServerFlags) -> Status {
+        let words: Vec<String> = settings(flags).map(|(_, word)| word).collect();
+        self.note(if words.is_empty() {
+            text!("etcd is already running on n{}", member)
+        } else {
+            text!(
+                "etcd is already running on n{}, and keeps its flags. To give it yours, type {}",
+                member,
+                format!("restart n{member} {}", words.join(" "))
+            )
+        })
+    }
+
     /// Returns the flags that the member keeps for later starts, as `restart` takes them.
     fn lasting_flags(&self, member: usize, flags: &ServerFlags) -> Vec<String> {
-        let mut words = Vec::from_iter(self.name_flag(member, flags.get(NAME)));
-        let mut names = Vec::new();
-        for (name, value) in flags.iter().filter(|(name, _)| !is_about_identity(name)) {
-            let value = value.map(|value| format!("={}", quote(value, "")));
-            words.push(format!("--{name}{}", value.unwrap_or_default()));
-            names.push(name.to_string());
-        }
+        let (names, mut words): (Vec<String>, Vec<String>) = settings(flags).unzip();
+        words.splice(..0, self.name_flag(member, flags.get(NAME)));
 
         // a new command line doesn't inherit the flags of the last one
         let before = self.session.borrow_mut().given_flags.insert(member, names.clone());

@@ -1,6 +1,7 @@
 //! Programs that run a command somewhere else, and programs that look after a machine. Here they only choose a member.
 
 use super::containers::{is_etcd, is_etcd_manifest};
+use super::docker::{Container, no_containers};
 use super::{Scope, Shell, Status, Undo, io::Io};
 use crate::filters::{Flags, unsupported};
 use crate::wanted;
@@ -9,7 +10,7 @@ use crate::wanted;
 /// digits stand for flags that have no short form.
 const CONTAINER_SWITCHES: &str = "i=stdin=interactive t=tty T=no-TTY q=quiet 1=privileged";
 const CONTAINER_VALUES: &str = "n=namespace c=container 2=context=kubeconfig=config e=env u=user \
-    w=workdir r=runtime-endpoint f=file H=host";
+    w=workdir r=runtime-endpoint f=file H=host p=project-name 3=env-file=profile";
 
 /// The flags of `journalctl` and `kubectl logs`. The lab follows the number of lines, and names the filters that it lacks.
 const LOG_SWITCHES: &str =
@@ -67,7 +68,7 @@ impl Shell {
                 }
                 self.journal(name, self.machine(), &flags, flags.value('n'), io).await
             }
-            "etcd" => Box::pin(self.server(args, io)).await,
+            "etcd" => Box::pin(self.server(args, &Container::default(), io)).await,
             "mkdir" | "mv" | "cp" | "rm" | "chown" | "chmod" | "touch" => {
                 self.files(name, args, io).await
             }
@@ -183,6 +184,7 @@ impl Shell {
             Ok::<_, crate::Text>(&args[args.len() - flags.words.len()..])
         };
         let mut rest = after_flags(args)?;
+        let is_compose = name == "docker-compose" || rest.first() == Some(&"compose");
         if let ["compose" | "container", after @ ..] = rest {
             rest = after_flags(after)?;
         }
@@ -191,7 +193,8 @@ impl Shell {
         match (*verb, rest) {
             ("exec" | "rsh", [host, command @ ..]) => {
                 let command = after_flags(command)?;
-                let is_client = command.iter().any(|word| word.contains("etcdctl") || word.contains("etcdutl"));
+                let is_client =
+                    command.iter().any(|word| word.contains("etcdctl") || word.contains("etcdutl"));
                 match self.member_in(name, host) {
                     // etcdctl can run anywhere, and a container's ID doesn't say what's inside
                     Err(_) if is_client => self.in_container(None, &settings, command, io).await,
@@ -199,29 +202,44 @@ impl Shell {
                 }
             }
             ("logs", [_, ..]) => {
-                let valued = format!("{LOG_VALUES} n=namespace c=container 2=context=kubeconfig 3=tail");
+                let valued =
+                    format!("{LOG_VALUES} n=namespace c=container 2=context=kubeconfig 3=tail");
                 let flags = Flags::parse(name, rest, LOG_SWITCHES, &valued)?;
                 let [host] = flags.words[..] else {
-                    return Err(text!("write {} and the name of a member, such as n2", "logs").into());
+                    return Err(
+                        text!("write {} and the name of a member, such as n2", "logs").into()
+                    );
                 };
                 let short = flags.value('n').filter(|_| !["kubectl", "oc"].contains(&name));
-                self.journal(name, self.member_in(name, host)?, &flags, flags.value('3').or(short), io).await
+                self.journal(
+                    name,
+                    self.member_in(name, host)?,
+                    &flags,
+                    flags.value('3').or(short),
+                    io,
+                )
+                .await
             }
             _ if ["kubectl", "oc"].contains(&name) => Err(text!(
                 "there's no Kubernetes here, only etcd's members: {} exec n1 etcdctl … reaches one",
                 name
             )
             .into()),
-            ("stop" | "start" | "restart" | "kill" | "pause" | "unpause", [_, ..]) => {
-                self.control_containers(name, verb, rest, io).await
+            ("up" | "start", _) if is_compose => Box::pin(self.compose_up(name, rest, io)).await,
+            ("down", _) if is_compose => Box::pin(self.compose_down(name, rest, io)).await,
+            ("run", _) if !is_compose => Box::pin(self.run_image(name, rest, io)).await,
+            ("stop" | "start" | "restart" | "kill" | "pause" | "unpause", _)
+                if is_compose || !rest.is_empty() =>
+            {
+                self.control_containers(name, is_compose, verb, rest, io).await
             }
-            ("network", _) => self.network(name, rest, io).await,
-            _ => Err(text!(
-                "{} can only reach the members that the lab already has: type status to see the members, then {} exec n1 etcdctl …",
-                name,
+            // tutorials put these in front of the start, often with `&&`
+            ("pull" | "rmi", _) | ("network" | "volume", ["create", ..]) => self.note(text!(
+                "the lab needs no images, networks or volumes, so {} did nothing",
                 name
-            )
-            .into()),
+            )),
+            ("network", _) => self.network(name, rest, io).await,
+            _ => Err(no_containers(name).into()),
         }
     }
 
@@ -272,7 +290,7 @@ impl Shell {
     }
 
     /// Begins a new scope, and returns the old one.
-    fn enter(&self, machine: Option<usize>, settings: &[&str]) -> Scope {
+    pub(super) fn enter(&self, machine: Option<usize>, settings: &[&str]) -> Scope {
         let pair = |word: &&str| match word.split_once('=') {
             Some((name, value)) => (name.to_string(), value.to_string()),
             None => (word.to_string(), self.get(word).unwrap_or_default()),

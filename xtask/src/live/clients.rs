@@ -57,6 +57,7 @@ const CHECKS: [Check; 4] = [
 
 const AETCD: &str = "aetcd-1.0.0";
 const ETCD_CLIENT: &str = "etcd-client-0.21.1";
+/// The newest that we found at conda-forge.
 const KUBERNETES: &str = "1.34.3";
 /// Set for the second run of this program, in which everything is installed.
 const INSTALLED: &str = "XTASK_CLIENTS_INSTALLED";

@@ -13,6 +13,8 @@ use std::{
 };
 
 /// `Trunk.toml` must allow this version, and [`archive`] has its checksums.
+/// 0.22 builds the page too. But we don't have its checksums yet, and found no build at conda-forge,
+/// so the tasks would have to compile it.
 const VERSION: &str = "0.21.14";
 const RELEASES: &str = "https://github.com/trunk-rs/trunk/releases/download";
 

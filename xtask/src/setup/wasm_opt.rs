@@ -5,6 +5,7 @@ use crate::step::{root, run};
 use anyhow::{Context, Result};
 use std::{path::Path, process::Command};
 
+/// The newest that we found at conda-forge. npm has later ones, but only as slower builds.
 const BINARYEN: &str = "121";
 
 /// The variable with which cargo leaves the functions' names in a program, for [`shrink`].

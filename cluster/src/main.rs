@@ -28,12 +28,8 @@ use options::Options;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let args: Vec<String> = std::env::args().skip(1).collect();
-    if args.iter().any(|arg| ["-h", "--help", "help"].contains(&arg.as_str())) {
-        println!("{}", options::help());
-        return ExitCode::SUCCESS;
-    }
-    let Err(error) = Options::parse(&args).and_then(serve) else { return ExitCode::SUCCESS };
+    let options = Options::read(std::env::args_os()).unwrap_or_else(|error| error.exit());
+    let Err(error) = serve(options) else { return ExitCode::SUCCESS };
     eprintln!("error: {error}");
     ExitCode::FAILURE
 }

@@ -1,76 +1,90 @@
 //! The command line.
 
+use clap::{Arg, CommandFactory, FromArgMatches, Parser, error::ErrorKind, value_parser};
 use engine::{
     base::Release,
+    etcd::etcdctl::{Flag, Takes},
     lab::script::syntax::scenario,
     sim::{MomentId, Scenario, timeline::MOMENTS_MAX},
 };
-use std::path::PathBuf;
+use std::{ffi::OsString, path::PathBuf};
 
-/// What the program was asked for.
-#[derive(Debug)]
+/// Runs a simulated etcd cluster in real time. Real programs can connect to it, and a page shows what
+/// happens inside. It's for learning and testing: it keeps nothing on disk, so all keys are gone when
+/// it ends, and it only listens on 127.0.0.1.
+#[derive(Parser, Debug)]
+#[command(name = "etcdscope-cluster", verbatim_doc_comment, args_override_self = true)]
 pub struct Options {
-    pub scenario: Scenario,
-    /// The port of n1, which the others follow. With 0, each member gets a free one.
+    /// How many members there are [default: 3]
+    members: Option<String>,
+    /// The port of n1, which the others follow. With 0, each member gets a free one
+    #[arg(long, value_name = "N", default_value_t = PORT)]
+    #[arg(value_parser = value_parser!(u16).range(..=i64::from(PORT_MAX)))]
     pub port: u16,
+    /// The port of the page [default: 2378, or a free one with --port=0]
+    #[arg(long, value_name = "N", default_value_t = PAGE_PORT, hide_default_value = true)]
+    #[arg(default_value_if("port", "0", "0"))]
     pub page_port: u16,
-    /// The folder or the single file of the page.
+    /// The file etcdscope.html, or a folder such as dist/ [default: the page inside this program, or
+    /// else dist/ of the source]
+    #[arg(long, value_name = "PATH")]
     pub page: Option<PathBuf>,
-    /// How many moments are recorded.
+    /// How many moments the page can follow. The cluster keeps serving afterwards
+    #[arg(long, value_name = "N", default_value_t = RECORD)]
+    #[arg(value_parser = value_parser!(MomentId).range(..=i64::from(MOMENTS_MAX)))]
     pub record: MomentId,
+    #[arg(skip)]
+    pub scenario: Scenario,
 }
 
 /// The flags of `cluster` that differ here, because a real program expects a cluster on its own machine.
 const LOCAL: [&str; 3] =
     ["--latency=0.05ms..0.1ms", "--client-latency=0.02ms..0.05ms", "--fsync=0.5ms..1ms"];
 const PORT: u16 = 2379;
+/// Leaves room for the other members.
+const PORT_MAX: u16 = u16::MAX - 32;
 const PAGE_PORT: u16 = 2378;
 /// Half of what a page can hold, which leaves room to try things out in the recording.
 const RECORD: MomentId = MOMENTS_MAX / 2;
 
-pub fn help() -> String {
-    let flags: Vec<String> = scenario::FLAGS.iter().map(|it| format!("--{}", it.name)).collect();
-    let flags: Vec<String> = flags.chunks(3).map(|row| format!("  {}", row.join(", "))).collect();
+fn after_help() -> String {
     format!(
         "\
-usage: etcdscope-cluster [MEMBERS] [flags]
-
-Runs a simulated etcd cluster in real time. Real programs can connect to it, and a page shows what
-happens inside. It's for learning and testing: it keeps nothing on disk, so all keys are gone when
-it ends, and it only listens on 127.0.0.1.
-
-  MEMBERS          how many members there are (3)
-  --port=N         the port of n1, which the others follow ({PORT}); 0 takes free ports
-  --page-port=N    the port of the page ({PAGE_PORT}, or a free one with --port=0)
-  --page=PATH      the page: the file etcdscope.html, or a folder such as dist/ (the one
-                   inside this program, or else dist/ of the source)
-  --record=N       how many moments the page can follow ({RECORD}); the cluster keeps serving afterwards
-
 To cause a fault, use the page, or send the lab's commands from a script:
 
   curl 127.0.0.1:{PAGE_PORT}/run -d 'isolate leader; run 3s; heal'
 
-All other flags are those of the lab's `cluster`:
-
-{}
-
 Unless you say otherwise, the cluster has --version={} {}",
-        flags.join(",\n"),
         Release::NEWEST.short_name(),
         LOCAL.join(" "),
     )
 }
 
+/// Declares a flag of the lab's `cluster`. The lab checks its value.
+fn lab_flag(flag: &Flag) -> Arg {
+    let arg = Arg::new(flag.name).long(flag.name).help_heading("Flags of the lab's `cluster`");
+    if matches!(flag.takes, Takes::Bool) {
+        arg.value_name("BOOL").num_args(0..=1).require_equals(true).default_missing_value("true")
+    } else {
+        arg.value_name("VALUE").allow_negative_numbers(true)
+    }
+}
+
 impl Options {
-    /// Reads the words after the program's name. The error is a sentence for the terminal.
-    pub fn parse(args: &[String]) -> Result<Options, String> {
-        let mut rest = args.to_vec();
-        let port = number(&mut rest, "--port", u16::MAX - 32)?.unwrap_or(PORT);
-        let page_port = number(&mut rest, "--page-port", u16::MAX)?;
-        let record = number(&mut rest, "--record", MOMENTS_MAX)?.unwrap_or(RECORD);
-        let page = take(&mut rest, "--page")?.map(PathBuf::from);
-        let page_port = page_port.unwrap_or(if port == 0 { 0 } else { PAGE_PORT });
-        Ok(Options { scenario: cluster(&rest)?, port, page_port, page, record })
+    /// Reads the command line, which begins with the program's name.
+    pub fn read(args: impl IntoIterator<Item = OsString>) -> Result<Options, clap::Error> {
+        let mut command =
+            Options::command().args(scenario::FLAGS.iter().map(lab_flag)).after_help(after_help());
+        let matches = command.try_get_matches_from_mut(args)?;
+        let options = Options::from_arg_matches(&matches)?;
+
+        let flags = scenario::FLAGS.iter().filter_map(|Flag { name, .. }| {
+            Some(format!("--{name}={}", matches.get_one::<String>(name)?))
+        });
+        let words: Vec<String> = options.members.iter().cloned().chain(flags).collect();
+        let scenario =
+            cluster(&words).map_err(|why| command.error(ErrorKind::InvalidValue, why))?;
+        Ok(Options { scenario, ..options })
     }
 }
 
@@ -87,38 +101,14 @@ pub fn cluster(args: &[String]) -> Result<Scenario, String> {
     })
 }
 
-/// Removes `--flag=value` or `--flag value` from the words, and returns the value.
-fn take(words: &mut Vec<String>, flag: &str) -> Result<Option<String>, String> {
-    let Some(at) = words.iter().position(|word| word.split('=').next() == Some(flag)) else {
-        return Ok(None);
-    };
-    match words.remove(at).split_once('=') {
-        Some((_, value)) => Ok(Some(value.into())),
-        None if at < words.len() => Ok(Some(words.remove(at))),
-        None => Err(format!("{flag} needs a value")),
-    }
-}
-
-fn number<T>(words: &mut Vec<String>, flag: &str, most: T) -> Result<Option<T>, String>
-where
-    T: std::str::FromStr + std::fmt::Display + PartialOrd,
-{
-    let Some(text) = take(words, flag)? else { return Ok(None) };
-    match text.parse() {
-        Ok(number) if number <= most => Ok(Some(number)),
-        Ok(_) | Err(_) => {
-            Err(format!("{flag}={text} isn't possible; write a number from 0 to {most}"))
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use engine::base::Time;
 
     fn parse(line: &str) -> Result<Options, String> {
-        Options::parse(&line.split_whitespace().map(String::from).collect::<Vec<_>>())
+        let words = ["etcdscope-cluster"].into_iter().chain(line.split_whitespace());
+        Options::read(words.map(OsString::from)).map_err(|error| error.to_string())
     }
 
     #[test]
@@ -141,10 +131,21 @@ mod tests {
     }
 
     #[test]
+    fn a_switch_takes_no_word_and_the_later_flag_counts() {
+        let options = parse("--pre-vote 5 --check-quorum=false --seed=1 --seed 2").expect("valid");
+        let Scenario { members, seed, rules, .. } = options.scenario;
+        assert_eq!((members, seed, rules.check_quorum), (5, 2, false));
+    }
+
+    #[test]
     fn a_mistake_is_named() {
-        for (line, word) in
-            [("--port=x", "--port=x"), ("--page", "value"), ("--sed=1", "--seed"), ("12", "9")]
-        {
+        for (line, word) in [
+            ("--port=x", "'x' for '--port"),
+            ("--port=65535", "65503"),
+            ("--page", "value"),
+            ("--sed=1", "--seed"),
+            ("12", "9"),
+        ] {
             let error = parse(line).expect_err("it is wrong");
             assert!(error.contains(word), "{line}: {error}");
         }

@@ -20,6 +20,7 @@
 use super::{MachineId, Name, Peer, Time};
 use std::hash::{Hash, Hasher};
 use std::{borrow::Borrow, fmt, ops};
+use unicode_width::UnicodeWidthChar;
 
 /// A text in English, with the phrases and values that it was made of.
 #[derive(Clone, Default)]
@@ -192,10 +193,11 @@ fn lay_out(rows: &[Vec<String>]) -> String {
 
 /// Returns the width of a text in a monospaced font. East Asian characters take two columns.
 pub fn width(text: &str) -> usize {
-    let of_char = |c: char| match u32::from(c) {
-        0x1100..=0x115f | 0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff => 2,
-        0xfe30..=0xfe6f | 0xff00..=0xff60 | 0xffe0..=0xffe6 | 0x1f300..=0x1faff => 2,
-        _ => 1,
+    // The crate's width of a whole string also knows ligatures, but adds 2 kB to the download.
+    let of_char = |c: char| match c {
+        // this selector turns a narrow symbol into a wide emoji
+        '\u{fe0f}' => 1,
+        _ => c.width().unwrap_or(1),
     };
     text.chars().map(of_char).sum()
 }

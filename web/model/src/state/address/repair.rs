@@ -2,6 +2,7 @@
 //! this module undoes that.
 
 use engine::base::pasted::plain;
+use percent_encoding::percent_decode_str;
 
 /// Undoes escapes, even repeated ones, and removes white space, invisible characters and the marks of quoted lines.
 pub fn clean(hash: &str) -> String {
@@ -18,22 +19,7 @@ pub fn clean(hash: &str) -> String {
 
 /// Undoes one level of escapes. Returns `None` if there is none.
 fn unescaped(text: &str) -> Option<String> {
-    let (mut bytes, mut rest) = (Vec::new(), text);
-    while let Some((before, after)) = rest.split_once('%') {
-        bytes.extend(before.bytes());
-        match after.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
-            Some(byte) => {
-                bytes.push(byte);
-                rest = &after[2..];
-            }
-            None => {
-                bytes.push(b'%');
-                rest = after;
-            }
-        }
-    }
-    bytes.extend(rest.bytes());
-    let bare = String::from_utf8_lossy(&bytes).into_owned();
+    let bare = percent_decode_str(text).decode_utf8_lossy().into_owned();
     (bare.len() < text.len()).then_some(bare)
 }
 

@@ -8,5 +8,6 @@ mod etcdctl;
 mod faults;
 mod grpc;
 mod http;
+mod ports;
 mod services;
 mod support;

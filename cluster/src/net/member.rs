@@ -1,8 +1,7 @@
 //! A member's port. It refuses connections while the member's process is down, and a connection is only served while its link works.
 
 use super::{
-    BACKLOG, Request, Response, accept, bind, call::Caller, gateway, grpc, guard, pings::PingGuard,
-    refusal,
+    Request, Response, accept, call::Caller, gateway, grpc, guard, pings::PingGuard, ports, refusal,
 };
 use crate::live::{
     Cluster,
@@ -44,7 +43,7 @@ struct Port {
 
 /// Begins to serve a member at a port, or with 0 at a free one.
 pub fn open(cluster: &Cluster, member: MachineId, port: u16) -> io::Result<SocketAddr> {
-    let listener = bind(port)?.listen(BACKLOG)?;
+    let listener = ports::claim(port)?;
     let address = listener.local_addr()?;
     cluster.send(move |live| _ = live.ports.insert(member, address.port()));
     let port = Port {
@@ -71,12 +70,15 @@ impl Port {
             let incarnation = links.borrow_and_update().listener(member);
             let Some(incarnation) = incarnation else {
                 drop(listener);
-                let kept = bind(port)?;
+                let held = ports::hold(port);
                 let is_back = links.wait_for(|it| it.listener(member).is_some()).await.is_ok();
                 if !is_back {
                     return Ok(());
                 }
-                listener = kept.listen(BACKLOG)?;
+                listener = match held.and_then(ports::listen) {
+                    Ok(listener) => listener,
+                    Err(error) => self.regain(port, &error).await,
+                };
                 continue;
             };
             tokio::select! {
@@ -85,6 +87,17 @@ impl Port {
                 stream = accept(&listener) => {
                     tokio::spawn(self.clone().serve(stream, incarnation));
                 }
+            }
+        }
+    }
+
+    /// Waits for a port that another program took in the instant before we could hold it.
+    async fn regain(&self, port: u16, error: &io::Error) -> TcpListener {
+        eprintln!("{} is waiting for its port {port} to be free: {error}", self.member);
+        loop {
+            sleep(CLAIM_AGAIN).await;
+            if let Ok(listener) = ports::claim(port) {
+                return listener;
             }
         }
     }
@@ -217,3 +230,5 @@ const STREAMS_MAX: u32 = 100_000;
 const METADATA_MAX: u32 = 16 << 20;
 /// How often a new connection to a silent member is looked at. Behind unread bytes, its end wakes nobody.
 const LOOK_AGAIN: Duration = Duration::from_millis(50);
+/// How often a member tries to get a lost port back.
+const CLAIM_AGAIN: Duration = Duration::from_secs(1);

@@ -7,6 +7,7 @@ mod guard;
 mod member;
 mod page;
 mod pings;
+mod ports;
 mod services;
 mod site;
 
@@ -16,12 +17,8 @@ use engine::base::MachineId;
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::{StatusCode, body::Incoming, header::CONTENT_TYPE};
 
-use std::{
-    io,
-    net::{Ipv4Addr, SocketAddr},
-    time::Duration,
-};
-use tokio::net::{TcpListener, TcpSocket, TcpStream};
+use std::{io, time::Duration};
+use tokio::net::{TcpListener, TcpStream};
 use tonic::body::Body;
 
 type Request = hyper::Request<Incoming>;
@@ -63,15 +60,6 @@ fn taken(port: u16, error: &io::Error, flag: &str) -> String {
     )
 }
 
-/// Takes a port on loopback. Until it's listened on, connections to it are refused.
-fn bind(port: u16) -> io::Result<TcpSocket> {
-    let socket = TcpSocket::new_v4()?;
-    // on Windows, this would let another program take the port over
-    socket.set_reuseaddr(cfg!(unix))?;
-    socket.bind(SocketAddr::from((Ipv4Addr::LOCALHOST, port)))?;
-    Ok(socket)
-}
-
 /// Returns the next connection. If the system has no room for one, this waits until there is.
 async fn accept(listener: &TcpListener) -> TcpStream {
     loop {
@@ -85,9 +73,6 @@ async fn accept(listener: &TcpListener) -> TcpStream {
 
 /// Enough for the connections of nine members and of the page.
 const FILES_MAX: u64 = 10_000;
-
-/// How many connections may wait to be accepted.
-const BACKLOG: u32 = 1024;
 
 fn respond(status: StatusCode, kind: &'static str, body: Body) -> Response {
     let mut response = Response::new(body);

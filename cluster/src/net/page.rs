@@ -9,8 +9,7 @@
 //! | `GET /live?N` | a line `live RUN ENDPOINTS`, then the actions after the first N as a share text. `full` in place of `live` ends it |
 
 use super::{
-    BACKLOG, Request, Response, accept, bind, body, guard, refusal, respond, site::Site, text,
-    whole,
+    Request, Response, accept, body, guard, ports, refusal, respond, site::Site, text, whole,
 };
 use crate::{
     live::{Cluster, Live, disk, script},
@@ -29,7 +28,7 @@ struct Page {
 
 /// Begins to serve the page, and returns its address.
 pub fn open(cluster: Cluster, options: &Options) -> io::Result<SocketAddr> {
-    let listener = bind(options.page_port)?.listen(BACKLOG)?;
+    let listener = ports::claim(options.page_port)?;
     let address = listener.local_addr()?;
     let page = Arc::new(Page { cluster, site: Site::find(options.page.as_deref()) });
     if let Some(advice) = page.site.advice() {

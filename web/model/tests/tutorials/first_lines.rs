@@ -194,8 +194,12 @@ fn answers_are_skipped_in_a_text_without_prompts() {
 
 #[test]
 fn a_mistyped_or_foreign_command_is_not_taken_for_an_answer() {
-    for text in ["etcdctl put a 1\nhelm install etcd", "etcdctl put a 1\npt b 2", "put a 1\nstauts"]
-    {
+    for text in [
+        "etcdctl put a 1\nhelm install etcd",
+        "etcdctl put a 1\npt b 2",
+        "put a 1\nstauts",
+        "etcdctl put a 1\nundo",
+    ] {
         let shown = enter(&mut start(), text);
         assert!(!shown.contains("skipped"), "{shown}");
     }

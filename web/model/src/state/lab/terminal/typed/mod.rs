@@ -214,7 +214,12 @@ pub(crate) fn read(text: &str) -> Tutorial {
     if text.len() > LINE_MAX {
         return Tutorial { commands: clean(text), ..Tutorial::default() };
     }
-    tutorial::read(text, |word| is_command(word) || help::entries().any(|it| it.name == word))
+    tutorial::read(text, |word| {
+        word == UNDO
+            || is_help(word)
+            || is_command(word)
+            || help::entries().any(|it| it.name == word)
+    })
 }
 
 /// Parses a line. `undo` goes to the moment before the last action.

@@ -3,7 +3,7 @@
 use engine::{
     base::pasted,
     etcd::etcdctl::parse::value::node,
-    lab::lesson::{Lesson, Piece, notes::Notes, play, read},
+    lab::lesson::{Lesson, play, read},
 };
 use std::{fs, process::ExitCode};
 
@@ -13,13 +13,11 @@ fn main() -> ExitCode {
         let found = match fs::read(&path).map(|bytes| pasted::decode_whole(&bytes)) {
             Err(error) => vec![error.to_string()],
             Ok(Err(why)) => vec![why.to_string()],
-            Ok(Ok(text)) => match read::read_with_notes(&path, &text) {
+            Ok(Ok(text)) => match read::read(&path, &text) {
                 Err(mistake) => vec![mistake.to_string()],
-                Ok((lesson, notes)) => {
-                    let untrue = play::review_with_notes(&lesson, &notes)
-                        .into_iter()
-                        .map(|text| text.to_string());
-                    untrue.chain(unknown(&lesson, &notes)).collect()
+                Ok(lesson) => {
+                    let untrue = play::review(&lesson).into_iter().map(|text| text.to_string());
+                    untrue.chain(unknown(&lesson)).collect()
                 }
             },
         };
@@ -31,7 +29,7 @@ fn main() -> ExitCode {
 }
 
 /// Terms that are neither on the stage nor in the glossary.
-fn unknown(lesson: &Lesson, notes: &Notes) -> Vec<String> {
+fn unknown(lesson: &Lesson) -> Vec<String> {
     let known = read::read("glossary", include_str!("../../static/lessons/en/glossary.md"));
     let known = known.map_or(Vec::new(), |glossary| glossary.steps);
     let is_known = |name: &str| {
@@ -39,13 +37,7 @@ fn unknown(lesson: &Lesson, notes: &Notes) -> Vec<String> {
             || node(name).is_ok()
             || known.iter().any(|step| step.term.as_deref() == Some(name))
     };
-    let paragraphs =
-        (0..lesson.steps.len()).flat_map(|step| notes.paragraphs(step)).chain(&notes.intro);
-    let in_notes = paragraphs.flatten().filter_map(|piece| match piece {
-        Piece::Term { of, .. } => Some(of.as_str()),
-        Piece::Plain(_) | Piece::Strong(_) | Piece::Code(_) => None,
-    });
-    let terms = lesson.terms().into_iter().chain(in_notes).filter(|name| !is_known(name));
+    let terms = lesson.terms().into_iter().filter(|name| !is_known(name));
     terms
         .map(|name| format!("{{{name}}} is neither a member, a message nor in the glossary"))
         .collect()

@@ -12,10 +12,7 @@ mod lesson;
 #[path = "print/saved.rs"]
 mod saved;
 
-use engine::lab::lesson::{
-    course::{CLASS, SHORT_COURSE},
-    read::read_with_notes,
-};
+use engine::lab::lesson::{LessonKind, read::read};
 use html::{Edition, LANGUAGES, Page};
 use model::{
     state::{learn::library::Course, lesson::session::LessonSession},
@@ -75,8 +72,8 @@ fn all(target: &Path, site: Option<&str>) -> Result<usize, String> {
 
 /// Returns the first step of each lesson that gets a page.
 fn sessions(course: &Course) -> impl Iterator<Item = LessonSession> {
-    let lessons = course.lessons.iter().filter(|it| !it.is_list());
-    lessons.map(|it| LessonSession::new(it.clone(), course.notes[&it.name].clone(), 0, true))
+    let lessons = course.lessons.iter().filter(|it| it.kind != LessonKind::List);
+    lessons.map(|it| LessonSession::new(it.clone(), 0, true))
 }
 
 /// Returns each page with its earlier names, at which it stays too.
@@ -89,8 +86,8 @@ fn pages(edition: Edition, course: &Course) -> Vec<(Page, Vec<String>)> {
             title: one.title.clone(),
             description: lesson::description(one),
             preview: edition.site.and_then(|_| lesson::preview(edition.words, &session)),
-            // the lecture's notes have the answers for a class, and the other two repeat lessons
-            is_listed: !one.is_lecture() && ![SHORT_COURSE, CLASS].contains(&&*one.name),
+            // a lecture's notes have the answers for a class, and the short course repeats lessons
+            is_listed: !one.borrows_steps(),
             body: lesson::body(edition, &session),
         };
 
@@ -117,7 +114,7 @@ fn course(folder: &Path) -> Result<Course, String> {
     let lessons = paths.iter().map(|path| {
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         let text = fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
-        read_with_notes(&name, &text).map_err(|mistake| format!("{name}: {mistake}"))?;
+        read(&name, &text).map_err(|mistake| format!("{name}: {mistake}"))?;
         Ok(format!("=== {name}\n{text}"))
     });
     Ok(Course::read(&lessons.collect::<Result<String, String>>()?))

@@ -1,7 +1,7 @@
 //! Lays out every section of every lesson as a figure, on a small laptop and on a phone.
 
 use crate::support::tab::{LESSONS, Tab};
-use engine::lab::lesson::{Piece, notes::LessonKind, play};
+use engine::lab::lesson::{LessonKind, Piece, play};
 use model::{
     present::{
         caption::Caption,
@@ -44,8 +44,7 @@ const STACKED_CONTROL: i32 = 90;
 /// Calls `check` with each section's figure as it opens, and fails with all that it has found.
 fn check_sections(check: impl Fn(&mut State, &FigurePlan) -> Result<(), String>) {
     let names: Vec<String> = LESSONS.with(|all| {
-        let lessons =
-            all.lessons.iter().filter(|it| all.notes[&it.name].kind == LessonKind::Lesson);
+        let lessons = all.lessons.iter().filter(|it| it.kind == LessonKind::Lesson);
         lessons.map(|lesson| lesson.name.clone()).collect()
     });
 
@@ -221,7 +220,7 @@ fn an_open_questions_figure_and_caption_give_nothing_away() {
             let caption = caption_text(Words::EN, state, Caption::new(state, &control), "");
             let is_lit = Highlight::of_step(state).is_some_and(|it| it.proven.is_some());
             let has_run_on = timeline.acts().len() > asked.acts().len()
-                || session.picture().until.is_none() && timeline.cursor() > asked.cursor();
+                || session.figure().until.is_none() && timeline.cursor() > asked.cursor();
             let is_told = caption.contains(right.trim_end_matches('.'));
             if !state.mode().step.hides_outcome || is_lit || has_run_on || is_told {
                 return Err(format!("lit {is_lit}, run on {has_run_on}, caption {caption:?}"));

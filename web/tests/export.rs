@@ -1,7 +1,7 @@
 //! Slides and the frames of a GIF, before a browser paints them.
 
 use crate::support::tab::{EXAM, Tab};
-use engine::lab::lesson::notes::LessonKind;
+use engine::lab::lesson::LessonKind;
 use model::{
     scene::{Element, Rect, Theme},
     state::{
@@ -55,7 +55,7 @@ fn every_example_fits_into_one_gif() {
     let mut addresses = Vec::from(StoryId::ALL.map(|it| format!("story={}.n1.1", it.name())));
     let course = Tab::open("lesson=two-minutes").state.library.course.clone().expect("it's loaded");
     for file in course.lessons.iter() {
-        if course.notes[&file.name].kind == LessonKind::Example {
+        if file.kind == LessonKind::Example {
             // Where the steps stand apart, each is an example of its own.
             let examples = if file.apart { file.steps.len() } else { 1 };
             addresses.extend((1..=examples).map(|step| format!("lesson={}.{step}", file.name)));

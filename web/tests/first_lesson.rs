@@ -60,13 +60,13 @@ fn no_picture_has_a_word_before_the_text_does() {
     let mut faults = Vec::new();
 
     let first = open(&format!("lesson={FIRST_LESSON}")).session().clone();
-    introduce(&mut known, &first.notes.intro);
+    introduce(&mut known, &first.lesson.intro);
     for figure in first.figures() {
         let (step, number) = (figure.step(), figure.number());
         let mut tab =
             open(&format!("lesson={FIRST_LESSON}.{}&figure={}", figure.step + 1, figure.side + 1));
         known.extend(stems(&step.title));
-        known.extend(stems(tab.session().picture().button.as_deref().unwrap_or_default()));
+        known.extend(stems(tab.session().figure().button.as_deref().unwrap_or_default()));
         introduce(&mut known, &step.text);
         if let Some(goal) = &step.goal {
             introduce(&mut known, goal.marks.iter().map(|(_, text)| text).chain([&goal.text]));

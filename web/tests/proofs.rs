@@ -7,7 +7,7 @@ use crate::{
         words::{EN, N1},
     },
 };
-use engine::lab::lesson::{Lesson, notes::LessonKind};
+use engine::lab::lesson::{Lesson, LessonKind};
 use engine::{
     base::{MachineId, Time},
     lab::{
@@ -115,7 +115,7 @@ pub fn scene(state: &State) -> Option<Scene> {
 /// Checks that each direction of the picture on the stage has found what it names.
 fn check_directions(state: &State) -> Result<(), String> {
     let session = state.guide.session().expect("a lesson");
-    let picture = session.picture();
+    let picture = session.figure();
     let timeline = state.lab.timeline();
     if picture.until.as_ref().is_some_and(|clause| !clause.holds(timeline, timeline.cursor())) {
         return Err("its last moment never comes".into());
@@ -280,7 +280,7 @@ fn in_tools() -> [(&'static str, String); 5] {
 }
 
 fn quotes(state: &State) -> impl Iterator<Item = Quote> {
-    let quotes = state.guide.session().expect("a lesson").picture().quotes.iter();
+    let quotes = state.guide.session().expect("a lesson").figure().quotes.iter();
     quotes.filter_map(|(speaker, part)| Quote::find(state.lab.timeline(), *speaker, part))
 }
 
@@ -303,8 +303,7 @@ fn every_bet_ends_with_its_subject_lit() {
     let mut counts = BTreeMap::new();
     let mut faults = Vec::new();
     let lessons = LESSONS.with(|course| course.lessons.clone());
-    let is_example =
-        |it: &Lesson| LESSONS.with(|all| all.notes[&it.name].kind == LessonKind::Example);
+    let is_example = |it: &Lesson| it.kind == LessonKind::Example;
     for lesson in lessons.iter().filter(|it| !it.apart && !is_example(it) || it.name == LECTURE) {
         for (step, number) in lesson.steps.iter().zip(1..) {
             let address = format!("lesson={}.{number}", lesson.name);

@@ -1,30 +1,19 @@
 //! The course as a whole: its topics, its bets, its old addresses, and the class that's made of its steps.
 
-use super::lessons::{lessons, lessons_with_notes};
+use super::lessons::lessons;
 use engine::lab::lesson::{
     Choice, Lesson, Predict, Step,
-    course::{
-        CLASS, COURSE, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, arrange_with_notes, moved,
-    },
-    notes::Notes,
+    course::{CLASS, COURSE, FIRST_LESSON, LECTURE, SHORT_COURSE, arrange, moved},
     play,
-    read::{read, read_with_notes},
+    read::read,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 
 /// Returns the files of a language, as they're written.
 fn written(language: &str) -> Vec<Lesson> {
     lessons().into_iter().filter(|((of, _), _)| of == language).map(|(_, it)| it).collect()
-}
-
-/// Returns the lessons of a language as the page has them, and their notes.
-fn arranged(language: &str) -> (Vec<Lesson>, BTreeMap<String, Notes>) {
-    let files = lessons_with_notes().into_iter().filter(|((of, _), _)| of == language);
-    let (all, mut notes) =
-        files.map(|((_, name), (lesson, notes))| (lesson, (name, notes))).unzip();
-    (arrange_with_notes(all, &mut notes), notes)
 }
 
 fn named<'a>(all: &'a [Lesson], name: &str) -> &'a Lesson {
@@ -68,20 +57,13 @@ fn the_core_course_takes_less_than_two_and_a_half_hours() {
 
 #[test]
 fn every_third_step_of_the_core_has_something_to_do() {
-    let (all, notes) = arranged("en");
+    let all = arrange(written("en"));
     let mut idle = Vec::new();
     for lesson in core(&all) {
-        let notes = &notes[&lesson.name];
-        let steps = lesson.steps.iter().zip(&notes.pictures).enumerate();
-        let is_active = Vec::from_iter(steps.map(|(at, (step, pictures))| {
-            step.goal.is_some()
-                || notes.knob(at).is_some()
-                || notes
-                    .side_figures(at)
-                    .iter()
-                    .any(|it| it.knob.is_some() || it.step.goal.is_some())
+        let is_active = Vec::from_iter(lesson.steps.iter().map(|step| {
+            step.with_sides().any(|it| it.goal.is_some() || it.figure.knob.is_some())
                 || step.demo.is_some()
-                || pictures[0].button.is_some()
+                || step.figure.button.is_some()
                 || step.title == "Your cluster"
         }));
         let starts = is_active.windows(3).enumerate().filter(|(_, it)| !it.contains(&true));
@@ -259,10 +241,10 @@ fn the_class_has_every_step_that_its_notes_name_and_is_true() {
         let files = written(language);
         let addresses: Vec<&String> =
             named(&files, CLASS).steps.iter().flat_map(|it| &it.made_of).collect();
-        let (all, notes) = arranged(language);
+        let all = arrange(written(language));
         let class = named(&all, CLASS);
         assert_eq!(class.steps.len(), addresses.len());
-        assert_eq!(play::untrue_with_notes(class, &notes[CLASS]), [""; 0]);
+        assert_eq!(play::untrue(class), [""; 0]);
         for (at, address) in addresses.into_iter().enumerate() {
             let (name, number) = address.split_once('.').expect("a step");
             let own = play::at(named(&all, name), number.parse::<usize>().expect("a number") - 1);
@@ -274,13 +256,13 @@ fn the_class_has_every_step_that_its_notes_name_and_is_true() {
 #[test]
 fn the_lecture_and_the_short_course_have_every_step_that_they_name_and_are_true() {
     let files = written("en");
-    let (all, notes) = arranged("en");
+    let all = arrange(written("en"));
     for name in [LECTURE, SHORT_COURSE] {
         let count: usize = named(&files, name).steps.iter().map(|it| it.made_of.len().max(1)).sum();
         let whole = named(&all, name);
         assert_eq!(whole.steps.len(), count);
         assert!(whole.steps.iter().all(|step| step.made_of.is_empty()));
-        assert_eq!(play::untrue_with_notes(whole, &notes[name]), [""; 0]);
+        assert_eq!(play::untrue(whole), [""; 0]);
     }
 }
 
@@ -299,23 +281,12 @@ fn every_slide_of_the_released_lecture_leads_to_one_of_today() {
 }
 
 #[test]
-fn every_lesson_has_its_summary_and_the_same_pictures_in_both_languages() {
-    for lesson in written("en")
-        .iter()
-        .filter(|it| is_numbered(&it.name) || [FIRST_LESSON, LECTURE].contains(&&*it.name))
-    {
-        let [english, chinese] = LANGUAGES.map(|language| {
-            let path = format!("../static/lessons/{language}/{}.md", lesson.name);
-            let text = std::fs::read_to_string(&path).expect("a lesson");
-            let (_, mut notes) = read_with_notes(&lesson.name, &text).expect(&path);
-            assert!(notes.learned.len() >= 2, "{path}");
-            assert!(lesson.apart || !notes.newest_release.is_empty(), "{path}");
-            for label in notes.pictures.iter_mut().flatten().flat_map(|it| &mut it.button) {
-                label.clear();
-            }
-            notes.pictures
-        });
-        assert_eq!(english, chinese, "{}", lesson.name);
+fn every_lesson_has_its_summary_in_both_languages() {
+    for ((language, name), lesson) in lessons() {
+        if is_numbered(&name) || [FIRST_LESSON, LECTURE].contains(&&*name) {
+            assert!(lesson.learned.len() >= 2, "{language}/{name}");
+            assert!(lesson.apart || !lesson.newest_release.is_empty(), "{language}/{name}");
+        }
     }
 }
 

@@ -3,29 +3,28 @@
 use engine::lab::lesson::{
     Lesson,
     judge::Judge,
-    notes::Notes,
     play,
-    read::{Mistake, read_with_notes},
+    read::{Mistake, read},
 };
 
 /// Returns a lesson with one task, in a cluster that n1 leads and in which `pet` is cat.
-fn task(goal: &str) -> Result<(Lesson, Notes), Mistake> {
+fn task(goal: &str) -> Result<Lesson, Mistake> {
     let head = "---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n---\n## A\n";
     let lab = "lab: run until leader; run 1s; put pet cat; run 300ms\n";
-    read_with_notes("a", &format!("{head}{lab}goal: Do it.\n{goal}\n"))
+    read("a", &format!("{head}{lab}goal: Do it.\n{goal}\n"))
 }
 
 /// Returns true if a condition is met at the end of these commands.
 fn is_met(condition: &str, commands: &str) -> bool {
     // the second part keeps the judge going to the end
     let goal = format!("- term >= 0 :: a\ntick if: {condition}\n- leaders 9 :: b");
-    let (lesson, notes) = task(&goal).expect(condition);
+    let lesson = task(&goal).expect(condition);
     let mut run = play::at(&lesson, 0);
     let since = run.cursor();
     commands.split("; ").for_each(|line| play::run(&mut run, line));
 
     let goal = lesson.steps[0].goal.as_ref().expect("a task");
-    let mut judge = Judge::new(goal, notes.conditions(0), &run, since);
+    let mut judge = Judge::new(goal, &run, since);
     judge.follow(&run, run.cursor());
     judge.ticks_at(run.cursor())[0]
 }
@@ -128,27 +127,27 @@ fn a_mistake_in_a_condition_has_its_line_and_a_remedy() {
 
 #[test]
 fn only_the_author_hears_of_a_wrong_line_that_reaches_the_goal_in_passing() {
-    let (lesson, _) = task("- whole :: a").expect("a task");
+    let lesson = task("- whole :: a").expect("a task");
     let world = play::at(&lesson, 0).world().clone();
     let leader = world.leader().and_then(|id| world.machine(id)?.server.as_ref()).expect("n1");
     let last = leader.raft().raft.raft_log.last_index();
 
     let attempts = "solution: del ghost\nwrong: put a 1; run 1s";
-    let (lesson, notes) =
+    let lesson =
         task(&format!("- last > {last} :: a\n- revision = 2 :: b\n{attempts}")).expect("a task");
-    let found = play::review_with_notes(&lesson, &notes).join("\n");
+    let found = play::review(&lesson).join("\n");
     assert!(found.contains("`put a 1; run 1s` reaches its goal"), "{found}");
-    assert_eq!(play::untrue_with_notes(&lesson, &notes), [""; 0]);
+    assert_eq!(play::untrue(&lesson), [""; 0]);
 }
 
 #[test]
 fn a_judge_notices_that_its_run_has_taken_another_course() {
-    let (lesson, _) = task("- split :: a").expect("a task");
+    let lesson = task("- split :: a").expect("a task");
     let mut run = play::at(&lesson, 0);
     let since = run.cursor();
     play::run(&mut run, "put a 1");
 
-    let mut judge = Judge::new(lesson.steps[0].goal.as_ref().expect("a task"), &[], &run, since);
+    let mut judge = Judge::new(lesson.steps[0].goal.as_ref().expect("a task"), &run, since);
     judge.follow(&run, run.cursor());
     run.seek(since);
     assert!(judge.fits(&run, since));

@@ -1,14 +1,9 @@
 //! Knobs and side figures: how they're read, what the check says about them, and that they leave the lesson's cluster alone.
 
-use super::lessons::lessons_with_notes;
+use super::lessons::lessons;
 use engine::{
     lab::{
-        lesson::{
-            Lesson, Piece,
-            notes::{Notes, SideStart},
-            play,
-            read::read_with_notes,
-        },
+        lesson::{Lesson, Piece, SideStart, play, read},
         script::run_line,
     },
     sim::timeline::Timeline,
@@ -18,21 +13,21 @@ use engine::{
 const START: &str = "---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n---\n## A\nlab: run until leader; run 1s; put pet cat; run 200ms\n";
 const SLOW_DISK: &str = "knob positions: 100 to 300 by 100 | 9000 :: fsync n1 {}ms; fsync n2 {}ms; put pet dog --endpoints=n1";
 
-fn read(lines: &str) -> (Lesson, Notes) {
-    read_with_notes("a", &format!("{START}{lines}\n")).expect(lines)
+fn read(lines: &str) -> Lesson {
+    read::read("a", &format!("{START}{lines}\n")).expect(lines)
 }
 
 fn untrue(lines: &str) -> Vec<String> {
-    let (lesson, notes) = read(lines);
-    play::untrue_with_notes(&lesson, &notes).iter().map(ToString::to_string).collect()
+    let lesson = read(lines);
+    play::untrue(&lesson).iter().map(ToString::to_string).collect()
 }
 
 #[test]
 fn a_row_of_numbers_takes_one_line() {
-    let (_, notes) = read(&format!(
+    let lesson = read(&format!(
         "knob label: The disks take {{}} ms\n{SLOW_DISK}\nknob says: 100 to 300 :: answer ok :: {{}} ms is fine.\nknob start: 200"
     ));
-    let knob = notes.knob(0).expect("a knob");
+    let knob = lesson.steps[0].figure.knob.as_ref().expect("a knob");
     let values = Vec::from_iter(knob.positions.iter().map(|it| it.value.as_str()));
     assert_eq!(values, ["100", "200", "300", "9000"]);
     assert_eq!((knob.start, &knob.label), (1, &("The disks take".into(), " ms".into())));
@@ -104,8 +99,7 @@ fn a_wrong_line_is_named_with_what_to_write() {
         ),
         ("picture members: n1 | two", "line 8: there's no member called"),
     ] {
-        let found =
-            read_with_notes("a", &format!("{START}{lines}\nSome text.\n")).expect_err(lines);
+        let found = read::read("a", &format!("{START}{lines}\nSome text.\n")).expect_err(lines);
         assert!(found.to_string().starts_with(mistake), "{found}");
     }
 }
@@ -162,9 +156,11 @@ fn a_side_figure_begins_before_or_after_its_step_and_later_steps_ignore_it() {
     assert_eq!(untrue(lines), [""; 0]);
     assert_eq!(untrue(&lines.replace("version pet = 2", "version pet = 1")).len(), 1);
 
-    let (lesson, notes) = read(lines);
-    let sides =
-        notes.side_figures(0).iter().map(|it| (&*it.step.title, it.start, it.step.text.len()));
+    let lesson = read(lines);
+    let sides = lesson.steps[0]
+        .side_figures
+        .iter()
+        .map(|it| (&*it.step.title, it.start, it.step.text.len()));
     let after = ("", SideStart::AfterStep, 0);
     assert_eq!(Vec::from_iter(sides), [("Earlier", SideStart::BeforeStep, 1), after, after]);
     assert_eq!((lesson.steps.len(), lesson.steps[0].text.len()), (2, 1));
@@ -172,22 +168,19 @@ fn a_side_figure_begins_before_or_after_its_step_and_later_steps_ignore_it() {
 
 #[test]
 fn the_lines_of_older_files_keep_their_meaning() {
-    let (lesson, notes) =
-        read("### No heading\nknob: a word\nfigure: a sentence\nlab: put pet dog");
+    let lesson = read("### No heading\nknob: a word\nfigure: a sentence\nlab: put pet dog");
     assert_eq!((lesson.steps[0].text.len(), lesson.steps[0].lab.len()), (3, 5));
-    assert!(notes.knob(0).is_none() && notes.side_figures(0).is_empty());
+    assert!(lesson.steps[0].figure.knob.is_none() && lesson.steps[0].side_figures.is_empty());
 }
 
 #[test]
 fn a_position_has_the_digest_of_its_commands_typed_by_hand() {
     let mut count = 0;
-    for (lesson, notes) in lessons_with_notes().values() {
+    for lesson in lessons().values() {
         for (at, step) in lesson.steps.iter().enumerate() {
-            let sides =
-                notes.side_figures(at).iter().map(|it| (it.start, &it.step, it.knob.as_ref()));
-            for (start, step, knob) in sides.chain([(SideStart::BeforeStep, step, notes.knob(at))])
-            {
-                let Some(knob) = knob else { continue };
+            let sides = step.side_figures.iter().map(|it| (it.start, &it.step));
+            for (start, step) in sides.chain([(SideStart::BeforeStep, step)]) {
+                let Some(knob) = &step.figure.knob else { continue };
                 let earlier = start.earlier_steps(lesson, at);
                 let (scene, _) = play::scene_after(lesson, earlier, step);
                 for position in &knob.positions {

@@ -3,22 +3,12 @@
 
 use engine::{
     etcd::etcdctl::parse::value::node,
-    lab::lesson::{
-        Lesson, Step,
-        knob::Knob,
-        notes::{Notes, SideFigure},
-        play,
-        read::{read, read_with_notes},
-    },
+    lab::lesson::{Figure, Lesson, Step, knob::Knob, play, read::read},
 };
 use std::{collections::BTreeMap, fs, path::Path};
 
 /// Returns the lessons by language and name.
 pub fn lessons() -> BTreeMap<(String, String), Lesson> {
-    lessons_with_notes().into_iter().map(|(place, (lesson, _))| (place, lesson)).collect()
-}
-
-pub fn lessons_with_notes() -> BTreeMap<(String, String), (Lesson, Notes)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/lessons");
     let files = |folder: &Path| -> Vec<_> {
         let entries = fs::read_dir(folder).expect("the lessons are there").flatten();
@@ -28,7 +18,7 @@ pub fn lessons_with_notes() -> BTreeMap<(String, String), (Lesson, Notes)> {
     let all = files(&folder).into_iter().flat_map(|language| {
         files(&language).into_iter().map(move |path| {
             let text = fs::read_to_string(&path).expect("a lesson is text");
-            let lesson = read_with_notes(&name(&path), &text);
+            let lesson = read(&name(&path), &text);
             let lesson = lesson.unwrap_or_else(|mistake| panic!("{}: {mistake}", path.display()));
             ((name(&language), name(&path)), lesson)
         })
@@ -39,12 +29,10 @@ pub fn lessons_with_notes() -> BTreeMap<(String, String), (Lesson, Notes)> {
 /// If a change of the engine makes a sentence of a lesson untrue, this test names it.
 #[test]
 fn every_statement_in_the_lessons_is_true() {
-    let all = lessons_with_notes();
+    let all = lessons();
     assert!(all.len() >= 28, "there are {} lessons", all.len());
-    let wrong = all.iter().flat_map(|(name, (lesson, notes))| {
-        play::review_with_notes(lesson, notes)
-            .into_iter()
-            .map(move |what| format!("{name:?}: {what}"))
+    let wrong = all.iter().flat_map(|(name, lesson)| {
+        play::review(lesson).into_iter().map(move |what| format!("{name:?}: {what}"))
     });
     let wrong: Vec<String> = wrong.collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
@@ -66,8 +54,8 @@ fn lessons_of_earlier_releases_open_without_a_warning() {
     let files =
         kept.iter().flat_map(|all| all.split("=== ").filter_map(|file| file.split_once('\n')));
     let found = Vec::from_iter(files.map(|(name, text)| {
-        let (lesson, notes) = read_with_notes(name, text).expect(name);
-        (name, play::untrue_with_notes(&lesson, &notes))
+        let lesson = read(name, text).expect(name);
+        (name, play::untrue(&lesson))
     }));
     let warned: Vec<_> = found.iter().filter(|(_, untrue)| !untrue.is_empty()).collect();
     assert!(found.len() == 266 && warned.is_empty(), "{} lessons: {warned:#?}", found.len());
@@ -83,18 +71,22 @@ fn a_field_with_a_capital_letter_is_named_whatever_follows_it() {
 
 /// Returns the parts of a step that are the same in every language, which is everything except its text.
 fn bones(step: &Step) -> String {
-    let Step { term, lab, show, expect, story_steps, made_of, old_addresses, .. } = step;
-    let references = (story_steps, made_of, old_addresses);
+    let Step { term, lab, expect, story_steps, story_member, made_of, old_addresses, .. } = step;
+    let references = (story_steps, story_member, made_of, old_addresses);
     let predict = step.predict.as_ref().map(|predict| {
         let choices = predict.choices.iter().map(|it| format!("{} {}", it.right, it.clause));
         (choices.collect::<Vec<_>>(), &predict.then)
     });
     let goal = step.goal.as_ref().map(|goal| {
         let marks = goal.marks.iter().map(|(clause, _)| clause.to_string());
-        (marks.collect::<Vec<_>>(), &goal.solution, &goal.wrong)
+        (marks.collect::<Vec<_>>(), &goal.conditions, &goal.solution, &goal.wrong)
     });
     let demo = step.demo.as_ref().map(|demo| &demo.lab);
-    format!("{term:?} {lab:?} {show:?} {expect:?} {predict:?} {goal:?} {demo:?} {references:?}")
+    let figures = (step.paragraphs_above, [&step.figure, &step.result].map(figure_bones));
+    let sides = Vec::from_iter(step.side_figures.iter().map(|it| (it.start, bones(&it.step))));
+    format!(
+        "{term:?} {lab:?} {expect:?} {predict:?} {goal:?} {demo:?} {references:?} {figures:?} {sides:?}"
+    )
 }
 
 /// The same for a knob, without the words of its values.
@@ -105,29 +97,21 @@ fn knob_bones(knob: Option<&Knob>) -> String {
     format!("{:?} {:?}", Vec::from_iter(positions), knob.map(|it| it.start))
 }
 
-fn side_bones(side: &SideFigure) -> String {
-    let mut pictures = side.pictures.clone();
-    pictures[0].button = pictures[0].button.as_ref().map(|_| String::new());
-    let knob = knob_bones(side.knob.as_ref());
-    format!("{:?} {} {pictures:?} {:?} {knob}", side.start, bones(&side.step), side.conditions)
+fn figure_bones(figure: &Figure) -> String {
+    let button = figure.button.as_ref().map(|_| String::new());
+    let knob = knob_bones(figure.knob.as_ref());
+    format!("{:?} {knob}", Figure { button, knob: None, ..figure.clone() })
 }
 
 #[test]
 fn lessons_are_the_same_in_every_language() {
-    let all = lessons_with_notes();
-    for ((language, name), (lesson, notes)) in &all {
-        let (other, other_notes) =
-            all.get(&("en".to_string(), name.clone())).expect("English has it too");
+    let all = lessons();
+    for ((language, name), lesson) in &all {
+        let other = all.get(&("en".to_string(), name.clone())).expect("English has it too");
         assert_eq!(lesson.steps.len(), other.steps.len(), "{language}/{name}");
         assert_eq!(lesson.cluster, other.cluster, "{language}/{name}");
-        for (at, (step, other)) in lesson.steps.iter().zip(&other.steps).enumerate() {
-            assert_eq!(notes.conditions(at), other_notes.conditions(at), "{language}/{name}");
+        for (step, other) in lesson.steps.iter().zip(&other.steps) {
             assert_eq!(bones(step), bones(other), "{language}/{name}: {}", step.title);
-            let [own, english] = [notes, other_notes].map(|notes| {
-                let sides = notes.side_figures(at).iter().map(side_bones);
-                (knob_bones(notes.knob(at)), Vec::from_iter(sides))
-            });
-            assert_eq!(own, english, "{language}/{name}: {}", step.title);
         }
     }
     let count = |language: &str| all.keys().filter(|(of, _)| of == language).count();

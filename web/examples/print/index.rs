@@ -2,9 +2,8 @@
 
 use crate::html::Page;
 use engine::lab::lesson::{
-    Lesson, Piece,
-    course::{CLASS, FIRST_LESSON, SHORT_COURSE},
-    notes::LessonKind,
+    Lesson, LessonKind, Piece,
+    course::{CLASS, FIRST_LESSON},
 };
 use model::{
     state::learn::{library::Course, topics::Topic},
@@ -26,9 +25,7 @@ pub fn page(words: Words, course: &Course) -> Page {
     body += &format!("<div class=\"topics\">{}</div>\n", String::from_iter(topics));
 
     let others = course.lessons.iter().filter(|lesson| {
-        course.notes[&lesson.name].kind != LessonKind::Lesson
-            && !lesson.is_list()
-            && ![SHORT_COURSE, CLASS].contains(&&*lesson.name)
+        !matches!(lesson.kind, LessonKind::Lesson | LessonKind::List) && lesson.name != CLASS
     });
     body += &format!(
         "<h2>{}</h2><ul>{}<li><a href=\"teachers.html\">{}</a></li></ul>\n",

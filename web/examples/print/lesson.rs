@@ -34,7 +34,7 @@ pub fn description(lesson: &Lesson) -> String {
 
 pub fn body(Edition { words, folder, .. }: Edition, session: &LessonSession) -> String {
     let lesson = &session.lesson;
-    let mode = if lesson.is_lecture() { "&hall" } else { "" };
+    let mode = if session.is_lecture() { "&hall" } else { "" };
     let address = format!("../../index.html#lesson={}", lesson.name);
     let rest = format!("&lang={folder}{mode}");
     let programs = Html::from_html_unchecked(code(words, &play::at(lesson, 0)).into());

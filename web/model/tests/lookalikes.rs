@@ -6,7 +6,7 @@ use engine::{
     base::MachineId,
     lab::{
         incident::{Incident, is_log},
-        lesson::{Lesson, read::read_with_notes},
+        lesson::{Lesson, read::read},
         script::{Command, help, parse, run_line, share},
     },
     sim::{Scenario, timeline::Timeline},
@@ -227,14 +227,16 @@ const CLAUSE_LINES: [&str; 5] = [
 fn open_lesson(head: &str, lines: &str) -> Result<String, String> {
     let text = format!("---\ntitle: A\nminutes: 1\n{head}\n---\n## A\n{lines}\n");
     let file = LessonFile::from_text(&text);
-    let (lesson, notes) = read_with_notes("own", &file.text).map_err(|it| it.to_string())?;
+    let lesson = read("own", &file.text).map_err(|it| it.to_string())?;
     let step = &lesson.steps[0];
     let clauses = (
         &step.expect,
         step.predict.as_ref().map(|it| &it.choices),
-        step.goal.as_ref().map(|it| &it.marks),
+        step.goal.as_ref().map(|it| (&it.marks, &it.conditions)),
     );
-    Ok(format!("{:?} {:?} {clauses:?} {notes:?}", lesson.cluster, commands(&lesson)))
+    let figures = (&step.figure, &step.result, &step.side_figures);
+    let head = Lesson { steps: Vec::new(), ..lesson.clone() };
+    Ok(format!("{head:?} {:?} {clauses:?} {figures:?}", commands(&lesson)))
 }
 
 fn commands(lesson: &Lesson) -> Vec<String> {

@@ -3,7 +3,7 @@
 //! The questions are in `questions/`. `CONFORMANCE_DIR` names a folder with another `learners.tsv`.
 
 use crate::support::{root, tab::Tab};
-use engine::lab::lesson::{Lesson, Piece, Step, notes::Picture};
+use engine::lab::lesson::{Lesson, Piece, Step};
 use model::{
     present::search::{AT_PROMPT, Edition, Index, MESSAGES, known, msg_of},
     state::{
@@ -250,9 +250,9 @@ fn a_result_opens_its_side_figure() {
 }
 
 /// Returns the texts of a figure that may state a false belief: those before its question, and the wrong choices.
-fn misleading(step: &Step, pictures: &[Picture; 2]) -> Vec<String> {
+fn misleading(step: &Step) -> Vec<String> {
     let Some(predict) = &step.predict else { return Vec::new() };
-    let setup = &step.text[..pictures[0].paragraphs_above.unwrap_or(step.text.len())];
+    let setup = &step.text[..step.paragraphs_above.unwrap_or(step.text.len())];
     let wrong = predict.choices.iter().filter(|it| !it.right).flat_map(|it| [&it.text, &it.after]);
     let texts = wrong.chain(setup).chain([&predict.question]);
     texts.map(|text| text.iter().map(Piece::text).collect()).collect()
@@ -264,18 +264,14 @@ fn asking_in_the_words_of_a_false_belief_never_quotes_it() {
     let mut quotes = 0;
     for edition in ["en", "zh"].map(shipped) {
         for lesson in edition.lessons.iter().filter(|it| !it.apart) {
-            let notes = &edition.notes[&lesson.name];
-            for (at, step) in lesson.steps.iter().enumerate() {
-                let sides = notes.side_figures(at).iter().map(|it| (&it.step, &it.pictures));
-                for (step, pictures) in sides.chain([(step, &notes.pictures[at])]) {
-                    let texts = misleading(step, pictures);
-                    for found in index.search(&texts.join(" "), edition.language, 1) {
-                        let quote = &found.sentence;
-                        let is_misleading = texts.iter().any(|text| text.contains(quote));
-                        let is_question = quote.ends_with(['?', '？']);
-                        assert!(!is_misleading && !is_question, "{}: {quote}", address(&found));
-                        quotes += 1;
-                    }
+            for step in lesson.steps.iter().flat_map(Step::with_sides) {
+                let texts = misleading(step);
+                for found in index.search(&texts.join(" "), edition.language, 1) {
+                    let quote = &found.sentence;
+                    let is_misleading = texts.iter().any(|text| text.contains(quote));
+                    let is_question = quote.ends_with(['?', '？']);
+                    assert!(!is_misleading && !is_question, "{}: {quote}", address(&found));
+                    quotes += 1;
                 }
             }
         }

@@ -10,7 +10,7 @@ use engine::{
     base::{MachineId, Rng},
     lab::{
         lesson::{Goal, judge::Judge, play},
-        script::{self, clause::condition::Condition, syntax::parse::parse_for_any},
+        script::{self, syntax::parse::parse_for_any},
     },
     sim::timeline::Timeline,
 };
@@ -30,7 +30,6 @@ const LAST_WAIT: &str = "run 3s";
 struct Challenge {
     number: usize,
     goal: Goal,
-    conditions: Vec<Condition>,
     start: Timeline,
     /// The keys and values that the page offers because the task asks for them.
     writes: Vec<(String, String)>,
@@ -72,7 +71,6 @@ impl Challenge {
         Challenge {
             number,
             goal: session.step().goal.clone().expect("a task"),
-            conditions: session.notes.conditions(session.step).to_vec(),
             start: tab.state.lab.timeline().clone(),
             writes: writes.map(|(key, value)| (key.into(), value.into())).collect(),
             wins: 0,
@@ -96,7 +94,7 @@ impl Challenge {
         let Attempt { mut run, lines } = attempt;
         let since = self.start.cursor();
 
-        let mut judge = Judge::new(&self.goal, &self.conditions, &run, since);
+        let mut judge = Judge::new(&self.goal, &run, since);
         judge.follow(&run, run.head());
         let is_won = judge.reached_at().is_some();
 

@@ -3,7 +3,7 @@
 use super::{after, faults, random_fault_or_line, shows, texts};
 use engine::{
     base::{MachineId, Rng},
-    lab::lesson::read::read_with_notes,
+    lab::lesson::read::read,
     sim::{MomentId, timeline::Timeline},
 };
 use model::{
@@ -46,8 +46,8 @@ enum View {
 fn omitted(lines: &str) -> Omitted {
     let head = "title: T\ntopic: t\nminutes: 1\ncluster: 3\nlearned: L.\npicture first term: 4";
     let text = format!("---\n{head}\n---\n\n## S\n\nText.\n\nlab: run 1s\n{lines}\n");
-    let (lesson, notes) = read_with_notes("cast", &text).expect("a lesson");
-    Omitted::of_picture(&LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false), false)
+    let lesson = read("cast", &text).expect("a lesson");
+    Omitted::of_picture(&LessonSession::new(Rc::new(lesson), 0, false), false)
 }
 
 fn draw(view: View, lab: &Lab, start: MomentId, omitted: Omitted, width: i32) -> Scene {

@@ -1,13 +1,14 @@
 //! Reads what follows a lesson's head: its steps, and the side figures of each.
 
 use super::{
-    Lesson, Step,
+    Figure, Lesson, PicturePart, SideFigure, SideStart, Step, View,
     knob::Knob,
-    notes::{Notes, Picture, SideFigure, SideStart},
     read::{ITEMS_MAX, List, Mistake, STEPS_MAX, mistake, mistake_in_step},
 };
 use crate::{
-    base::pasted::retyped_command, etcd::etcdctl::Wrong, lab::script::clause::condition::Condition,
+    base::{MachineId, pasted::retyped_command},
+    etcd::etcdctl::Wrong,
+    lab::script::clause::condition::Condition,
 };
 
 const SIDE_FIGURE: &str = "side figure: ";
@@ -16,9 +17,11 @@ const SIDE_FIGURE: &str = "side figure: ";
 #[derive(Default)]
 struct Draft {
     step: Step,
-    pictures: [Picture; 2],
+    /// The `show:` line, which is for both of the step's figures.
+    show: (View, Option<MachineId>),
+    /// The `picture view:` lines, which replace it in the first figure and in the result.
+    views: [Option<(View, Option<MachineId>)>; 2],
     conditions: Vec<Condition>,
-    knob: Option<Knob>,
     list: List,
     start: SideStart,
 }
@@ -30,12 +33,7 @@ struct Section {
 }
 
 /// Reads the lines from index `first` on into a lesson that has its head.
-pub(super) fn read(
-    lines: &[&str],
-    first: usize,
-    lesson: &mut Lesson,
-    notes: &mut Notes,
-) -> Result<(), Mistake> {
+pub(super) fn read(lines: &[&str], first: usize, lesson: &mut Lesson) -> Result<(), Mistake> {
     let mut sections: Vec<Section> = Vec::new();
     let mut figure_count = 0;
     // a heading has begun a side figure, whose own line is still to come
@@ -73,7 +71,7 @@ pub(super) fn read(
         let figure = section.figures.last_mut().expect("a section has its step");
         figure.read(line, at + 1).map_err(|wrong| mistake_in_step(lines, at, wrong))?;
     }
-    finish(sections, lesson, notes)
+    finish(sections, lesson)
 }
 
 /// Returns true if a side figure begins before the next heading.
@@ -82,14 +80,13 @@ fn has_side_figure(lines: &[&str]) -> bool {
     lines.iter().take_while(|line| !is_heading(line)).any(|line| line.starts_with(SIDE_FIGURE))
 }
 
-fn finish(sections: Vec<Section>, lesson: &mut Lesson, notes: &mut Notes) -> Result<(), Mistake> {
+fn finish(sections: Vec<Section>, lesson: &mut Lesson) -> Result<(), Mistake> {
     // the next step needs the commands of those that are left out
     let mut inherited = Vec::new();
     for section in sections {
         section.figures.iter().try_for_each(Draft::check_knob)?;
         let mut figures = section.figures.into_iter();
-        let Draft { mut step, pictures, conditions, knob, .. } =
-            figures.next().expect("a section has its step");
+        let mut step = figures.next().expect("a section has its step").finish();
         step.lab.splice(0..0, inherited.drain(..));
         if section.is_left_out {
             if !lesson.apart {
@@ -98,22 +95,9 @@ fn finish(sections: Vec<Section>, lesson: &mut Lesson, notes: &mut Notes) -> Res
             continue;
         }
 
-        let at = lesson.steps.len();
+        let sides = figures.map(|draft| SideFigure { start: draft.start, step: draft.finish() });
+        step.side_figures = sides.collect();
         lesson.steps.push(step);
-        notes.pictures.push(pictures);
-        notes.knobs.extend(knob.map(|knob| (at, knob)));
-        if !conditions.is_empty() {
-            notes.conditions.insert(at, conditions);
-        }
-        for Draft { step, pictures, conditions, knob, start, .. } in figures {
-            notes.sides.get_or_default(at).push(SideFigure {
-                start,
-                step,
-                pictures,
-                conditions,
-                knob,
-            });
-        }
     }
     Ok(())
 }
@@ -130,21 +114,57 @@ impl Draft {
     }
 
     fn read(&mut self, line: &str, number: usize) -> Result<(), Wrong> {
-        let is_result = self.step.predict.is_some() || self.step.goal.is_some();
+        let step = &mut self.step;
+        let is_result = step.predict.is_some() || step.goal.is_some();
         if let Some(text) = line.strip_prefix("tick if: ").filter(|_| self.list == List::Marks) {
             self.add_condition(text)?;
         } else if let Some(text) = line.strip_prefix(SIDE_FIGURE) {
             self.start = SideStart::parse(text)?;
         } else if let Some((name, rest)) = Knob::field(line) {
-            self.knob
-                .get_or_insert(Knob { line: number, ..Knob::default() })
-                .read(name, rest, number)?;
+            let knob = step.figure.knob.get_or_insert(Knob { line: number, ..Knob::default() });
+            knob.read(name, rest, number)?;
+        } else if let Some(text) = line.strip_prefix("show: ") {
+            self.show = View::parse(text)?;
+        } else if let Some(text) = line.strip_prefix("picture view: ") {
+            self.views[usize::from(is_result)] = Some(View::parse(text)?);
         } else if line == "picture: here" {
-            self.pictures[0].paragraphs_above.get_or_insert(self.step.text.len());
-        } else if !self.pictures[usize::from(is_result)].read(line)? {
-            self.step.line(line, &mut self.list)?;
+            step.paragraphs_above.get_or_insert(step.text.len());
+        } else {
+            let figure = if is_result { &mut step.result } else { &mut step.figure };
+            if !figure.read(line)? {
+                step.line(line, &mut self.list)?;
+            }
         }
         Ok(())
+    }
+
+    /// Returns the step, with two figures that are complete.
+    fn finish(self) -> Step {
+        let Draft { mut step, show, views, conditions, .. } = self;
+        if let Some(goal) = &mut step.goal {
+            goal.conditions = conditions;
+        }
+        step.story_member = show.1;
+
+        let has_result = step.predict.is_some() || step.goal.is_some();
+        let Step { figure, result, story_steps: [first_story, result_story], .. } = &mut step;
+        [(figure.view, figure.member), (result.view, result.member)] =
+            views.map(|view| view.unwrap_or(show));
+        // a story is told inside its member, whatever the view
+        let is_overview = figure.view.is_overview() && first_story.is_none();
+        let is_result_overview = result.view.is_overview() && result_story.is_none();
+        resolve_log(figure, is_overview);
+        resolve_log(result, is_result_overview);
+
+        result.cast.inherit(&figure.cast);
+        if result.without.is_empty() {
+            result.without.clone_from(&figure.without);
+            // an overview has other details than a member's parts, and only one kind was meant
+            if has_result && is_overview != is_result_overview {
+                result.without.retain(|part| *part != PicturePart::Details);
+            }
+        }
+        step
     }
 
     /// Narrows the last part of the goal.
@@ -165,7 +185,7 @@ impl Draft {
 
     /// Rejects a knob that a reader couldn't use.
     fn check_knob(&self) -> Result<(), Mistake> {
-        let Some(knob) = &self.knob else { return Ok(()) };
+        let Some(knob) = &self.step.figure.knob else { return Ok(()) };
         if knob.positions.len() < 2 {
             let remedy = text!("write {}", "knob positions: 10 to 50 by 10 :: run {}ms; crash n1");
             return Err(mistake(knob.line, text!("a knob needs at least two positions"), remedy));
@@ -175,7 +195,7 @@ impl Draft {
         if step.predict.is_some()
             || step.goal.is_some()
             || step.tells_story()
-            || self.pictures[0].playback.is_some()
+            || step.figure.playback.is_some()
         {
             let what = text!(
                 "this figure has a question, a task, a story or a button, so it can't use a knob"
@@ -184,5 +204,12 @@ impl Draft {
             return Err(mistake(knob.line, what, remedy));
         }
         Ok(())
+    }
+}
+
+/// In an overview, `picture without: log` means the members' logs. Elsewhere it only means a card.
+fn resolve_log(figure: &mut Figure, is_overview: bool) {
+    if is_overview && figure.without.contains(&PicturePart::Log) {
+        figure.without.push(PicturePart::MemberLogs);
     }
 }

@@ -1,15 +1,14 @@
 //! Finds the statements of a lesson that aren't true, by playing all of it.
 
 use super::{
-    Goal, Lesson, Piece, Predict, Step,
+    Goal, Lesson, Piece, Predict, SideFigure, SideStart, Step,
     judge::Judge,
     knob::Knob,
-    notes::{Notes, SideFigure, SideStart},
     play::{CLUSTER, LOOKS, MOMENTS_MAX, POSITION_MAX, copy, look, tried},
 };
 use crate::{
     base::Text,
-    lab::script::{self, Clause, clause::condition::Condition, help},
+    lab::script::{self, Clause, help},
     sim::{MomentId, timeline::Timeline},
 };
 
@@ -18,40 +17,30 @@ const COLLECTION_MAX: MomentId = 1_000_000;
 /// The most moments for all knobs and side figures of a lesson. They take nothing from its steps.
 const SIDE_RUNS_MAX: MomentId = 400_000;
 
-/// Like [`untrue_with_notes`], for a lesson without `tick if:` lines.
-pub fn untrue(lesson: &Lesson) -> Vec<Text> {
-    untrue_with_notes(lesson, &Notes::default())
-}
-
 /// Returns the lesson's untrue statements, which every reader should know of.
-pub fn untrue_with_notes(lesson: &Lesson, notes: &Notes) -> Vec<Text> {
-    check(lesson, notes, false)
-}
-
-/// Like [`review_with_notes`], for a lesson without `tick if:` lines.
-pub fn review(lesson: &Lesson) -> Vec<Text> {
-    review_with_notes(lesson, &Notes::default())
+pub fn untrue(lesson: &Lesson) -> Vec<Text> {
+    check(lesson, false)
 }
 
 /// Returns the untrue statements, and advice for the lesson's author. An empty list means that the lesson can be published.
-pub fn review_with_notes(lesson: &Lesson, notes: &Notes) -> Vec<Text> {
-    check(lesson, notes, true)
+pub fn review(lesson: &Lesson) -> Vec<Text> {
+    check(lesson, true)
 }
 
-fn check(lesson: &Lesson, notes: &Notes, advises: bool) -> Vec<Text> {
+fn check(lesson: &Lesson, advises: bool) -> Vec<Text> {
     let begun = || Timeline::new(lesson.cluster.clone());
     let (mut found, mut spent) = (Vec::new(), 0);
     let mut side_runs = SideRuns { room: SIDE_RUNS_MAX, advises };
     let mut timeline = begun().with_room(MOMENTS_MAX);
-    for (at, step) in lesson.steps.iter().enumerate() {
+    for step in &lesson.steps {
         if lesson.apart {
             let room = MOMENTS_MAX.min(COLLECTION_MAX.saturating_sub(spent));
             timeline = begun().with_room(room);
         }
         let left = timeline.room_left();
-        let sides = notes.side_figures(at);
+        let sides = &step.side_figures;
         let mut wrong = side_runs.figures(sides, SideStart::BeforeStep, &timeline);
-        wrong.extend(step.untrue(&mut timeline, notes.conditions(at), advises));
+        wrong.extend(step.untrue(&mut timeline, advises));
         if timeline.is_full() {
             found.push(text!(
                 "“{}”: this is too much for one lesson: let less time pass, or split it in two",
@@ -61,7 +50,7 @@ fn check(lesson: &Lesson, notes: &Notes, advises: bool) -> Vec<Text> {
         }
 
         // a step with a knob has no commands after its own
-        wrong.extend(notes.knob(at).into_iter().flat_map(|knob| side_runs.knob(knob, &timeline)));
+        wrong.extend(step.figure.knob.iter().flat_map(|knob| side_runs.knob(knob, &timeline)));
         wrong.extend(side_runs.figures(sides, SideStart::AfterStep, &timeline));
         found.extend(wrong.into_iter().map(|what| text!("“{}”: {}", step.title, what)));
         spent += left - timeline.room_left();
@@ -90,7 +79,7 @@ impl SideRuns {
             }
             let room = self.room.min(timeline.room_left());
             let mut run = copy(timeline, room);
-            let wrong = side.step.untrue(&mut run, &side.conditions, self.advises);
+            let wrong = side.step.untrue(&mut run, self.advises);
             self.spend(room, &run);
             if run.is_full() || self.room == 0 {
                 found.push(text!(
@@ -99,7 +88,7 @@ impl SideRuns {
                 break;
             }
             found.extend(wrong);
-            found.extend(side.knob.iter().flat_map(|knob| self.knob(knob, &run)));
+            found.extend(side.step.figure.knob.iter().flat_map(|knob| self.knob(knob, &run)));
         }
         found
     }
@@ -174,12 +163,7 @@ fn holds(timeline: &mut Timeline, clause: &Clause, since: MomentId) -> bool {
 
 impl Step {
     /// Returns the untrue statements of one step. Afterwards the whole step has been played.
-    fn untrue(
-        &self,
-        timeline: &mut Timeline,
-        conditions: &[Condition],
-        advises: bool,
-    ) -> Vec<Text> {
+    fn untrue(&self, timeline: &mut Timeline, advises: bool) -> Vec<Text> {
         let mut found: Vec<Text> =
             self.lab.iter().filter_map(|line| tried(timeline, line)).collect();
         let since = timeline.cursor();
@@ -196,7 +180,7 @@ impl Step {
             found.extend(self.untrue_commands(timeline));
         }
         if let Some(goal) = &self.goal {
-            found.extend(goal.untrue(timeline, conditions, advises));
+            found.extend(goal.untrue(timeline, advises));
         }
         found
     }
@@ -247,15 +231,10 @@ fn is_typed(text: &str) -> bool {
 
 impl Goal {
     /// Checks that only the solution reaches the goal. Afterwards it has been played.
-    fn untrue(
-        &self,
-        timeline: &mut Timeline,
-        conditions: &[Condition],
-        advises: bool,
-    ) -> Vec<Text> {
+    fn untrue(&self, timeline: &mut Timeline, advises: bool) -> Vec<Text> {
         let mut found = Vec::new();
         let since = timeline.cursor();
-        if self.is_reached_now(timeline, conditions, since) {
+        if self.is_reached_now(timeline, since) {
             found.push(text!("its goal is already reached at the start"));
         }
         if advises && self.wrong.is_empty() && !self.solution.is_empty() {
@@ -272,8 +251,8 @@ impl Goal {
 
             // Only the author hears of a goal that's reached in passing. A reader can't change
             // the file, and earlier releases opened it without a warning.
-            let is_reached = self.is_reached_now(&mut other, conditions, since)
-                || advises && self.was_reached(&mut other, conditions, start(lines, since));
+            let is_reached = self.is_reached_now(&mut other, since)
+                || advises && self.was_reached(&mut other, start(lines, since));
             let is_detour = starts_cluster(lines) && !self.needs_new_cluster();
             if is_reached && !is_detour {
                 let lines = lines.join("; ");
@@ -285,7 +264,7 @@ impl Goal {
         found.extend(self.solution.iter().filter_map(|line| tried(timeline, line)));
         // a copy for an exam has no solution
         let since = start(&self.solution, since);
-        if !self.solution.is_empty() && !self.is_reached_now(timeline, conditions, since) {
+        if !self.solution.is_empty() && !self.is_reached_now(timeline, since) {
             found.push(text!("its solution doesn't reach its goal"));
         }
         found
@@ -297,23 +276,18 @@ impl Goal {
     }
 
     /// Returns true if the goal is reached, and its clauses still hold.
-    fn is_reached_now(
-        &self,
-        run: &mut Timeline,
-        conditions: &[Condition],
-        since: MomentId,
-    ) -> bool {
+    fn is_reached_now(&self, run: &mut Timeline, since: MomentId) -> bool {
         self.marks.iter().all(|(clause, _)| holds(run, clause, since))
-            && (conditions.is_empty() || self.was_reached(run, conditions, since))
+            && (self.conditions.is_empty() || self.was_reached(run, since))
     }
 
     /// Returns true if the goal was reached at any moment up to the playhead.
-    fn was_reached(&self, run: &mut Timeline, conditions: &[Condition], since: MomentId) -> bool {
+    fn was_reached(&self, run: &mut Timeline, since: MomentId) -> bool {
         if run.is_full() {
             return false;
         }
 
-        let mut judge = Judge::new(self, conditions, run, since);
+        let mut judge = Judge::new(self, run, since);
         judge.follow(run, run.cursor());
         run.spend(CLUSTER + judge.cursor().saturating_sub(since));
         judge.reached_at().is_some()

@@ -40,14 +40,9 @@ pub struct Judge {
 
 impl Judge {
     /// Judges the moment `since`, at which the task begins.
-    pub fn new(
-        goal: &Goal,
-        conditions: &[Condition],
-        timeline: &Timeline,
-        since: MomentId,
-    ) -> Judge {
+    pub fn new(goal: &Goal, timeline: &Timeline, since: MomentId) -> Judge {
         let parts = goal.marks.iter().enumerate().map(|(part, (clause, _))| {
-            let narrowing = conditions.iter().filter(|it| it.part() == part).cloned();
+            let narrowing = goal.conditions.iter().filter(|it| it.part() == part).cloned();
             let all = [Condition::of_clause(part, clause.clone())].into_iter().chain(narrowing);
             all.map(|condition| (condition, ConditionState::default())).collect()
         });

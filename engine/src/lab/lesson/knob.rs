@@ -26,7 +26,6 @@ const FILLED_MAX: usize = 1024;
 
 /// A slider with positions.
 #[derive(Clone, Default, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Knob {
     /// The words before a position's value, and those after it.
     pub label: (String, String),
@@ -39,7 +38,6 @@ pub struct Knob {
 
 /// One position of a knob.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Position {
     pub value: String,
     pub lab: Vec<String>,
@@ -51,7 +49,6 @@ pub struct Position {
 
 /// What the author says about a position's outcome.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Sentence {
     pub text: Paragraph,
     /// They must all be true.

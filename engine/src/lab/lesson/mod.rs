@@ -1,34 +1,44 @@
 //! A lesson: text beside a real cluster, which decides what is right.
 //!
 //! A lesson is a file ([`read`]) with a header and steps. Each step has commands that run when the
-//! reader reaches it, a text, and perhaps a question whose answers are [clauses](Clause), or a goal
-//! made of them. [`play`] goes to a step, and finds statements in a lesson that aren't true.
+//! reader reaches it, a text, a [`Figure`], and perhaps a question whose answers are
+//! [clauses](Clause), or a goal made of them. [`play`] goes to a step, and finds statements in a
+//! lesson that aren't true.
 //!
 //! `static/teachers/en.md` has the format, and `docs/course.md` says how to add or change a lesson.
 
 mod body;
 mod check;
 pub mod course;
+mod figure;
 mod guess;
 pub mod judge;
 pub mod knob;
-pub mod notes;
 pub mod play;
 pub mod read;
 #[cfg(test)]
 mod read_tests;
 mod timed;
+mod view;
 mod write;
 
+pub use figure::{Cast, Figure, PicturePart, Playback};
 pub use read::is_one;
+pub use view::View;
 pub use write::write;
 
-use crate::{base::MachineId, lab::script::Clause, sim::Scenario};
+use crate::{
+    base::{ClientId, MachineId, Term},
+    etcd::etcdctl::Wrong,
+    lab::script::{Clause, clause::condition::Condition},
+    sim::Scenario,
+};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Lesson {
     /// The name of its file, without the extension.
     pub name: String,
+    pub kind: LessonKind,
     pub title: String,
     /// Its subject in a word or two, for the course. It may be empty.
     pub topic: String,
@@ -40,10 +50,46 @@ pub struct Lesson {
     pub cluster: Scenario,
     /// True if each step starts with a fresh cluster. That's for collections such as the glossary, not for stories.
     pub apart: bool,
+    /// An example shows its own headings while it plays, and no others. Its head says `narrated: yes`.
+    pub is_narrated: bool,
+    /// The paragraphs between the title and the first step.
+    pub intro: Vec<Paragraph>,
+    /// What the reader should remember.
+    pub learned: Vec<Paragraph>,
+    /// Where the newest release of etcd differs from the lesson's.
+    pub newest_release: Paragraph,
+    /// The names of its clients, in the order of their cards in the picture of programs.
+    pub client_names: Vec<(ClientId, String)>,
+    /// The name of a band that their requests pass there, and a note on it.
+    pub band: Option<(String, String)>,
+    /// The term that gets the first colour. Earlier terms share it.
+    pub first_colored_term: Option<Term>,
     pub steps: Vec<Step>,
 }
 
 impl Lesson {
+    /// Returns a lesson without words and steps.
+    pub fn new(name: &str, cluster: Scenario) -> Lesson {
+        Lesson {
+            name: name.into(),
+            kind: LessonKind::default(),
+            title: String::new(),
+            topic: String::new(),
+            minutes: 0,
+            answers: Vec::new(),
+            cluster,
+            apart: false,
+            is_narrated: false,
+            intro: Vec::new(),
+            learned: Vec::new(),
+            newest_release: Paragraph::new(),
+            client_names: Vec::new(),
+            band: None,
+            first_colored_term: None,
+            steps: Vec::new(),
+        }
+    }
+
     /// Returns true for the step that leaves the cluster to the reader: the last one, or the one with the box for operators.
     pub fn is_free(&self, step: usize) -> bool {
         let it = &self.steps[step];
@@ -53,8 +99,42 @@ impl Lesson {
 
     /// Returns all terms that the texts of this lesson refer to.
     pub fn terms(&self) -> Vec<&str> {
-        let pieces = self.steps.iter().flat_map(Step::paragraphs).flatten();
+        let of_steps = self.steps.iter().flat_map(Step::with_sides).flat_map(|step| {
+            let positions = step.figure.knob.iter().flat_map(|knob| &knob.positions);
+            let sentences = positions.flat_map(|position| &position.sentence);
+            step.paragraphs().chain(sentences.map(|sentence| &sentence.text))
+        });
+        let pieces = of_steps.chain(&self.intro).flatten();
         pieces.filter_map(|piece| pick!(piece, Piece::Term { of, .. } => of.as_str())).collect()
+    }
+}
+
+/// What a file is for, as `kind:` in its head says.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum LessonKind {
+    /// You read, guess and try.
+    #[default]
+    Lesson,
+    /// It plays by itself, and then its cluster is yours. With `apart: yes`, each step is one.
+    Example,
+    /// Its steps are slides, which a teacher talks about.
+    Lecture,
+    /// Readers look up one step.
+    Reference,
+    /// Its steps only refer to other files.
+    List,
+}
+
+impl LessonKind {
+    /// Earlier releases ignored this line, so any other word still means a lesson.
+    fn parse(word: &str) -> LessonKind {
+        match word {
+            "example" => LessonKind::Example,
+            "lecture" => LessonKind::Lecture,
+            "reference" => LessonKind::Reference,
+            "list" => LessonKind::List,
+            _ => LessonKind::Lesson,
+        }
     }
 }
 
@@ -67,12 +147,20 @@ pub struct Step {
     /// Questions, messages and alerts that this step answers, like those of a lesson.
     pub answers: Vec<String>,
     pub text: Vec<Paragraph>,
+    /// With `picture: here`, how many of those paragraphs stand above the figure.
+    pub paragraphs_above: Option<usize>,
     /// Commands that lead to this step. One that begins with `@` has its time; [`play::run`] runs both kinds.
     pub lab: Vec<String>,
-    /// The panel to show, and the member it belongs to.
-    pub show: Option<(String, Option<MachineId>)>,
+    /// The figure with which the step opens.
+    pub figure: Figure,
+    /// The figure of its bet's result or its task's solution. It has no knob.
+    pub result: Figure,
+    /// The figures that follow its own.
+    pub side_figures: Vec<SideFigure>,
     /// The steps of a story that the member's map shows before and after the bet, by the names of their kinds.
     pub story_steps: [Option<String>; 2],
+    /// The member whose story that is, if `show:` names one.
+    pub story_member: Option<MachineId>,
     /// What belongs to a topic, or the steps of a part of the class.
     pub made_of: Vec<String>,
     /// Where earlier releases had this step, such as `16-leases.3`.
@@ -87,6 +175,42 @@ pub struct Step {
     pub demo: Option<Demo>,
     pub real_life: Option<RealLife>,
     pub advice: Option<Advice>,
+}
+
+/// One more figure in a step's section. It's written like a step, but later steps and figures ignore its commands.
+#[derive(Clone, PartialEq, Debug)]
+pub struct SideFigure {
+    pub start: SideStart,
+    /// Its title is its heading, and may be empty. It has no side figures of its own.
+    pub step: Step,
+}
+
+/// The cluster that a side figure begins with.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum SideStart {
+    BeforeStep,
+    /// The step's question has its result, and its task is solved.
+    #[default]
+    AfterStep,
+}
+
+impl SideStart {
+    fn parse(text: &str) -> Result<SideStart, Wrong> {
+        match text {
+            "before this step" => Ok(SideStart::BeforeStep),
+            "after this step" => Ok(SideStart::AfterStep),
+            _ => Err((
+                text!("this doesn't say where the figure begins"),
+                text!("write side figure: after this step, or before this step"),
+            )),
+        }
+    }
+
+    /// Returns the steps that have been played when a figure of this step begins.
+    pub fn earlier_steps(self, lesson: &Lesson, step: usize) -> &[Step] {
+        let first = if lesson.apart { step } else { 0 };
+        &lesson.steps[first..step + usize::from(self == SideStart::AfterStep)]
+    }
 }
 
 /// What an entry in the table of [known](crate::lab::incident::known) messages has besides its text.
@@ -107,7 +231,12 @@ impl Step {
         self.story_steps != [None, None]
     }
 
-    /// Returns all paragraphs of this step.
+    /// Returns this step, and then the steps of its side figures.
+    pub fn with_sides(&self) -> impl Iterator<Item = &Step> {
+        std::iter::once(self).chain(self.side_figures.iter().map(|side| &side.step))
+    }
+
+    /// Returns all paragraphs of this step, without those of its knob and its side figures.
     pub fn paragraphs(&self) -> impl Iterator<Item = &Paragraph> {
         let predict = self.predict.iter().flat_map(|predict| {
             let choices = predict.choices.iter().flat_map(|it| [&it.text, &it.after]);
@@ -194,8 +323,10 @@ pub struct Choice {
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Goal {
     pub text: Paragraph,
-    /// The goal is reached when all of these clauses hold, and the conditions in its [`notes`].
+    /// The goal is reached when all of these clauses hold, and all conditions are met.
     pub marks: Vec<(Clause, Paragraph)>,
+    /// The `tick if:` lines. Each narrows one of the marks.
+    pub conditions: Vec<Condition>,
     pub hint: Paragraph,
     pub solution: Vec<String>,
     /// Attempts that a reader may make who hasn't understood the lesson yet. None of them reaches the goal.

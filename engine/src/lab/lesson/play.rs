@@ -1,7 +1,7 @@
 //! Plays a lesson: builds the cluster as it is at a step, at a side figure or at a knob's position.
 
-pub use super::check::{review, review_with_notes, untrue, untrue_with_notes};
-use super::{Demo, Lesson, Step, knob::Position, notes::SideStart, timed::TimedLine};
+pub use super::check::{review, untrue};
+use super::{Demo, Lesson, SideStart, Step, knob::Position, timed::TimedLine};
 use crate::{
     base::Text,
     lab::{
@@ -132,7 +132,7 @@ impl Step {
 
     /// Returns the story and its step that the map shows, before the bet or after it.
     pub fn story(&self, timeline: &Timeline, is_after: bool) -> Option<(Story, usize)> {
-        let member = self.show.as_ref().and_then(|(_, member)| *member);
-        Story::with_step(timeline, self.story_steps[usize::from(is_after)].as_ref()?, member)
+        let name = self.story_steps[usize::from(is_after)].as_ref()?;
+        Story::with_step(timeline, name, self.story_member)
     }
 }

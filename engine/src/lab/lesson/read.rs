@@ -59,17 +59,15 @@
 //! texts refer to it by that term in every language.
 
 use super::{
-    Choice, Demo, Goal, Lesson, Paragraph, Piece, Predict, RealLife, Step, body,
-    knob::Knob,
-    notes::{LessonKind, Notes},
-    timed::TimedLine,
+    Choice, Demo, Goal, Lesson, LessonKind, Paragraph, Piece, Predict, RealLife, Step, body,
+    figure::client_names, knob::Knob, timed::TimedLine,
 };
 use crate::{
     base::{
-        MachineId, Rng, Text, ToText,
+        Rng, Text, ToText,
         pasted::{plain, retyped_command},
     },
-    etcd::etcdctl::{Wrong, node},
+    etcd::etcdctl::Wrong,
     lab::{
         insight::story::Kind,
         script::{Clause, Command, commands, parse, syntax::parse::parse_for_any},
@@ -82,16 +80,6 @@ pub const BYTES_MAX: usize = 256 << 10;
 pub const STEPS_MAX: usize = 200;
 /// The most answers of a question, and the most marks of a goal.
 pub const ITEMS_MAX: usize = 12;
-/// The panels that a step can show.
-pub const PANELS: [&str; 17] = [
-    "raft", "logs", "wal", "pages", "storage", "watch", "leases", "path", "why", "journal",
-    "clients", "metrics", "alerts", "users", "versions", "odds", "history",
-];
-/// More names that a step can show: a member's map, and the views whose names in addresses aren't in [`PANELS`].
-pub const VIEWS: [&str; 6] = ["inside", "log", "database", "key-index", "watchers", "programs"];
-/// The other views. The lengths of the lists above are part of the released API.
-const MORE_VIEWS: [&str; 10] =
-    ["rows", "ring", "store", "roles", "members", "modules", "lanes", "terms", "txn", "heap"];
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -114,14 +102,6 @@ display_in_english!(Mistake);
 /// # Errors
 /// The first [`Mistake`].
 pub fn read(name: &str, text: &str) -> Result<Lesson, Mistake> {
-    read_with_notes(name, text).map(|(lesson, _)| lesson)
-}
-
-/// Reads the lesson `name` and its notes.
-///
-/// # Errors
-/// The first [`Mistake`].
-pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistake> {
     if text.len() > BYTES_MAX {
         let remedy = text!("a lesson can have at most 256 KB");
         return Err(mistake(1, text!("the text is too long"), remedy));
@@ -134,17 +114,16 @@ pub fn read_with_notes(name: &str, text: &str) -> Result<(Lesson, Notes), Mistak
         return Err(mistake(1, text!("the lesson has no head"), remedy));
     };
     let mut lesson = head(name, &lines[..end])?;
-    let mut notes = summary(&lines[..end])?;
-    body::read(&lines, end + 1, &mut lesson, &mut notes)?;
+    body::read(&lines, end + 1, &mut lesson)?;
 
     if let Some(seed) = number(&lines[..end], "shuffle")? {
-        shuffle_choices(&mut lesson, &mut notes, seed);
+        shuffle_choices(&mut lesson, seed);
     }
     if lesson.steps.is_empty() {
         let remedy = text!("write ## and a heading");
         return Err(mistake(lines.len(), text!("the lesson has no steps"), remedy));
     }
-    Ok((lesson, notes))
+    Ok(lesson)
 }
 
 /// Returns the mistake of the line with this index. If the line seems to be broken in two, the remedy says so.
@@ -160,10 +139,16 @@ pub(super) fn mistake_in_step(lines: &[&str], at: usize, (what, remedy): Wrong) 
     mistake(at + 1, what, if may_be_broken && goes_on { join } else { remedy })
 }
 
-fn shuffle_choices(lesson: &mut Lesson, notes: &mut Notes, seed: u64) {
-    let sides = notes.sides.values_mut().flatten().map(|side| &mut side.step);
-    for (step, number) in lesson.steps.iter_mut().chain(sides).zip(0..) {
-        if let Some(predict) = &mut step.predict {
+fn shuffle_choices(lesson: &mut Lesson, seed: u64) {
+    let (mut own, mut of_sides) = (Vec::new(), Vec::new());
+    for step in &mut lesson.steps {
+        own.push(&mut step.predict);
+        of_sides.extend(step.side_figures.iter_mut().map(|side| &mut side.step.predict));
+    }
+
+    // Side figures come last. Stored guesses are indexes, so a new one mustn't reorder a step's answers.
+    for (predict, number) in own.into_iter().chain(of_sides).zip(0..) {
+        if let Some(predict) = predict {
             Rng::stream(seed, "choices", number).shuffle(&mut predict.choices);
         }
     }
@@ -226,7 +211,6 @@ impl Step {
             "term" => self.term = Some(rest.to_string()),
             "answers" => self.answers = parts(rest),
             "quiet" => self.quiet = rest == "yes",
-            "show" => self.show = Some(shown(rest)?),
             "demo" => {
                 let (caption, lab) = rest.split_once(" :: ").ok_or((
                     text!("a demo has two parts"),
@@ -406,19 +390,6 @@ fn mistyped(line: &str) -> Result<(), Wrong> {
     Err((text!("this looks like {}:", name), remedy))
 }
 
-pub(super) fn shown(text: &str) -> Result<(String, Option<MachineId>), Wrong> {
-    let mut words = text.split_whitespace();
-    let panel = words.next().unwrap_or_default();
-    let known = [&PANELS[..], &VIEWS, &MORE_VIEWS].concat();
-    if !known.contains(&panel) {
-        return Err((
-            text!("there's no view called {}", panel),
-            text!("write {}", known.join(", ")),
-        ));
-    }
-    Ok((panel.to_string(), words.next().map(node).transpose()?))
-}
-
 /// Splits a line into pieces: `**strong**`, `` `code` ``, `{term}`.
 pub(super) fn paragraph(line: &str) -> Result<Paragraph, Wrong> {
     let (mut pieces, mut rest) = (Vec::new(), line);
@@ -510,13 +481,20 @@ fn head(name: &str, lines: &[&str]) -> Result<Lesson, Mistake> {
     };
     let apart = field("apart").is_ok_and(|(_, value)| value == "yes");
     let answers = field("answers").map_or(Vec::new(), |(_, value)| parts(value));
-    let (name, title, steps) = (name.into(), title.into(), Vec::new());
     let topic = field("topic").map_or("", |(_, value)| value).into();
-    Ok(Lesson { name, title, topic, minutes, answers, cluster, apart, steps })
+    let lesson = Lesson {
+        title: title.into(),
+        topic,
+        minutes,
+        answers,
+        apart,
+        ..Lesson::new(name, cluster)
+    };
+    with_presentation(lesson, lines)
 }
 
-/// Reads the notes in the head.
-fn summary(head: &[&str]) -> Result<Notes, Mistake> {
+/// Adds what the head says about how the lesson is shown: its kind, its summary, and what all of its figures share.
+fn with_presentation(lesson: Lesson, head: &[&str]) -> Result<Lesson, Mistake> {
     let paragraphs = |name| {
         let Some((at, value)) = find_field(head, name) else { return Ok(Vec::new()) };
         let all: Result<Vec<_>, _> = value.split(" | ").map(paragraph).collect();
@@ -528,9 +506,9 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
         && find_field(head, "narrated").is_some_and(|(_, value)| value == "yes");
     let (intro, learned) = (paragraphs("intro")?, paragraphs("learned")?);
 
-    let clients = match find_field(head, "picture clients") {
+    let client_names = match find_field(head, "picture clients") {
         Some((at, names)) => {
-            super::notes::client_names(names).map_err(|(what, remedy)| mistake(at, what, remedy))?
+            client_names(names).map_err(|(what, remedy)| mistake(at, what, remedy))?
         }
         None => Vec::new(),
     };
@@ -539,16 +517,16 @@ fn summary(head: &[&str]) -> Result<Notes, Mistake> {
         (name.into(), note.into())
     });
     let first_colored_term = number(head, "picture first term")?;
-    Ok(Notes {
+    Ok(Lesson {
         kind,
         is_narrated,
         intro,
         learned,
         newest_release,
-        clients,
+        client_names,
         band,
         first_colored_term,
-        ..Notes::default()
+        ..lesson
     })
 }
 

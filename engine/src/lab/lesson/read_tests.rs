@@ -1,7 +1,8 @@
 //! Tests of the reader of lessons.
 
-use super::Piece;
 use super::read::*;
+use super::{PicturePart, Piece, Step, View};
+use crate::base::MachineId;
 
 const HEAD: &str = "---\ntitle: A\nminutes: 5\ncluster: 3 --seed=7\n---\n";
 
@@ -86,4 +87,40 @@ fn a_mistake_has_its_line_and_a_remedy() {
     let long = format!("{HEAD}## A\n{}", "x".repeat(BYTES_MAX));
     assert!(read("a", &long).is_err());
     assert!(read("a", &format!("{HEAD}{}", "## A\n".repeat(STEPS_MAX + 1))).is_err());
+}
+
+/// Returns a step with these lines before its task, and after it.
+fn task(before: &str, after: &str) -> Step {
+    let text = format!("{HEAD}## A\n{before}\ngoal: Do it.\n{after}\n");
+    read("a", &text).expect(&text).steps.remove(0)
+}
+
+#[test]
+fn a_picture_view_replaces_show_in_one_figure() {
+    let Step { figure, result, story_member, .. } = task("picture view: pages", "show: logs n2");
+    assert_eq!((figure.view, figure.member), (View::Database, None));
+    assert_eq!((result.view, result.member), (View::Rows, Some(MachineId(2))));
+    assert_eq!(story_member, Some(MachineId(2)));
+    assert_eq!(task("", "").figure.view, View::Ring);
+}
+
+#[test]
+fn a_result_keeps_the_lists_that_it_does_not_replace() {
+    let first = "picture members: n1\npicture keys: a\npicture without: terms";
+    let result = task(first, "picture keys: b").result;
+    assert_eq!(result.cast.members, Some(vec![MachineId(1)]));
+    assert_eq!(result.cast.keys, Some(vec!["b".into()]));
+    assert_eq!(result.without, [PicturePart::Terms]);
+    assert_eq!(task(first, "picture without: wal").result.without, [PicturePart::Wal]);
+}
+
+#[test]
+fn what_a_member_leaves_out_is_not_missing_from_the_rows_of_its_result() {
+    use PicturePart::{Details, Log, MemberLogs};
+    let without = |view| {
+        let first = format!("show: {view}\npicture without: log | details");
+        task(&first, "picture view: rows").result.without
+    };
+    assert_eq!(without("inside n1"), [Log]);
+    assert_eq!(without("ring"), [Log, Details, MemberLogs]);
 }

@@ -26,7 +26,7 @@ use engine::{
         server::{Request, Response, WatchSay},
     },
     lab::{
-        lesson::notes::Playback,
+        lesson::{Playback, View},
         script::{TERMINAL, syntax::parse::parse_for_any},
     },
     sim::{
@@ -125,7 +125,12 @@ impl<'a> Caption<'a> {
         let step = lab.nearby_steps().current();
         let is_waiting = control.stop == 0 && !control.is_playing;
         if step.moment > start && !is_waiting {
-            Caption::of_step(step, lab.timeline(), Omitted::on_stage(state), session.shows("store"))
+            Caption::of_step(
+                step,
+                lab.timeline(),
+                Omitted::on_stage(state),
+                session.shows(View::Store),
+            )
         } else if control.run == Some(FigureRun::Commands) {
             Caption::Commands(played_commands(session))
         } else {
@@ -302,7 +307,7 @@ fn played_commands(session: &LessonSession) -> String {
         |line: &&str| parse_for_any(line).is_ok_and(|it| it.is_some_and(|it| it.is_action()));
     let actions = Vec::from_iter(lines.iter().copied().filter(is_action));
 
-    let playback = session.playback().or(session.pictures()[0].playback);
+    let playback = session.playback().or(session.written().figure.playback);
     match actions.last() {
         // a recorded line has its time in front, and nobody would type it
         None if lines.iter().any(|line| line.starts_with('@')) => String::new(),

@@ -3,7 +3,10 @@
 use super::pictures::parts::Omitted;
 use crate::state::{lesson::session::LessonSession, ui::level::Level};
 use engine::{
-    lab::script::{Command, syntax::parse::parse_for_any},
+    lab::{
+        lesson::{Step, View},
+        script::{Command, syntax::parse::parse_for_any},
+    },
     sim::Action,
 };
 
@@ -49,16 +52,16 @@ impl FigurePlan {
     }
 
     fn new(session: &LessonSession, members: usize) -> FigurePlan {
-        let [first, result] = session.pictures();
+        let Step { figure, result, .. } = session.written();
         let [first_view, result_view] = session.views();
-        let quotes = first.quotes.len().max(result.quotes.len());
+        let quotes = figure.quotes.len().max(result.quotes.len());
         FigurePlan {
             views: [
                 (first_view.level, Omitted::of_picture(session, false)),
                 (result_view.level, Omitted::of_picture(session, true)),
             ],
             members,
-            explains: session.shows("why"),
+            explains: session.shows(View::Why),
             // a task has its answers at the prompt, and a knob has its sentences
             quotes: if session.step().goal.is_none() && session.knob().is_none() {
                 quotes

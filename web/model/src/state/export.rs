@@ -176,7 +176,7 @@ impl Slideshow {
     /// Returns false after the last step.
     pub fn open_next_step(&mut self) -> bool {
         let Some(step) = self.steps.next() else { return false };
-        if let Some(figure) = self.lesson.as_ref().and_then(|lesson| lesson.figure(step)) {
+        if let Some(figure) = self.lesson.as_ref().and_then(|lesson| lesson.nth_figure(step)) {
             self.state.open_step(figure, None);
             self.presses_left = MAX_PRESSES;
         } else {

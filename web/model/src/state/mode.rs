@@ -12,7 +12,7 @@ use super::{
     story::{cursor::StoryCursor, stories::Plot},
     ui::{level::Level, panes::Width},
 };
-use engine::{lab::lesson::notes::Notes, sim::MomentId};
+use engine::{lab::lesson::Lesson, sim::MomentId};
 
 #[derive(Clone, Copy)]
 pub struct PageMode<'a> {
@@ -25,8 +25,8 @@ pub struct PageMode<'a> {
     pub is_figure: bool,
     /// There, whatever has ended by this moment belongs to an earlier section.
     pub section_start: Option<MomentId>,
-    /// The notes of the file that the visitor is in, even while a story interrupts it.
-    pub notes: Option<&'a Notes>,
+    /// The file that the visitor is in, even while a story interrupts it.
+    pub file: Option<&'a Lesson>,
     /// What the visitor does here stays with the step, and doesn't join their earlier runs.
     pub keeps_work: bool,
     pub step: StepMode,
@@ -200,7 +200,7 @@ impl State {
             is_slide: self.is_slide(),
             is_figure: self.is_figure(),
             section_start: file.filter(|_| self.is_figure()).and_then(|it| it.answers.began),
-            notes: file.map(|session| &*session.notes),
+            file: file.map(|session| &*session.lesson),
             keeps_work: file.is_some_and(|session| !session.is_example()),
             step: guide.lesson().map(StepMode::new).unwrap_or_default(),
             narration: guide.narration().map(NarrationMode::new),

@@ -73,7 +73,7 @@ impl Words {
         let mut lessons = search::searched(course);
         lessons.push(Rc::new(search::stories(|story_id| self.story.of_member(story_id))));
         lessons.push(Rc::new(search::commands(|text| self.engine(text))));
-        search::Edition { language, lessons, notes: course.notes.clone() }
+        search::Edition { language, lessons }
     }
 
     /// Reads a translation. It stays in memory until the page is closed.

@@ -216,14 +216,13 @@ fn each_earlier_version_of_a_task_judges_the_runs_that_began_in_it() {
     let head = "---\ntitle: A\nminutes: 1\ncluster: 3\napart: yes\n---\n";
     let earlier = format!("{head}{}{}", version("1"), version("2"));
     let file = Course::read(&format!("=== {EARLIER_TASKS}\n{earlier}"));
-    let versions = (file.lessons[0].clone(), file.notes[EARLIER_TASKS].clone());
+    let versions = file.lessons[0].clone();
 
     for (start, write, is_done) in [(0, "1", true), (1, "2", true), (1, "1", false)] {
-        let task = ReleasedTask { lesson: versions.0.clone(), step: start };
+        let task = ReleasedTask { lesson: versions.clone(), step: start };
         let Answer { run, since, reached_at } = task.answer(&format!("put b {write}"));
 
-        let notes = LESSONS.with(|course| course.notes["04-deleted"].clone());
-        let mut session = LessonSession::new(released("04-deleted.4").lesson, notes, 3, true);
+        let mut session = LessonSession::new(released("04-deleted.4").lesson, 3, true);
         session.earlier_tasks = Some(versions.clone());
         (session.answers.since, session.answers.reached_at) = (since, Some(reached_at));
         session.adopt_run(&run);

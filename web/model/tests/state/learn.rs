@@ -4,8 +4,8 @@ use crate::support::tab::{LESSONS, Tab, two_minutes};
 use engine::lab::{
     insight::story::Story,
     lesson::{
+        LessonKind,
         course::{CHALLENGES, COURSE, FIRST_LESSON, LECTURE},
-        notes::LessonKind,
     },
 };
 use model::state::{
@@ -57,10 +57,7 @@ fn the_topics_have_each_lesson_and_each_challenge_once_and_at_most_forty_example
     }
 
     let mut order = Vec::from_iter(library.reading_order().map(|it| &it.name));
-    let lessons = course
-        .lessons
-        .iter()
-        .filter(|it| course.notes[&it.name].kind == LessonKind::Lesson && !it.apart);
+    let lessons = course.lessons.iter().filter(|it| it.kind == LessonKind::Lesson && !it.apart);
     let mut all = Vec::from_iter(lessons.map(|it| &it.name));
     order.sort();
     all.sort();

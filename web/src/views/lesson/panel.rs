@@ -97,7 +97,7 @@ fn Panel(props: &PanelProps) -> Html {
         (
             (session.address(), session.is_undecided()),
             session.answers.correct_choices.is_some()
-                || session.answers.has_played && session.picture().button.is_some(),
+                || session.answers.has_played && session.figure().button.is_some(),
             session.phase() == Phase::Solved,
             session.answers.hint,
         ),
@@ -165,7 +165,7 @@ fn spoken_bet(words: Words, session: &LessonSession) -> Option<String> {
 fn step_text(
     PanelProps { words, session, status, request, narration, has_text, on, .. }: &PanelProps,
 ) -> Html {
-    let (step, notes) = (session.step(), &session.notes);
+    let (step, lesson) = (session.step(), &session.lesson);
     let is_end = (session.step, session.side) == (session.end(), 0);
     let predict =
         if session.phase() == Phase::BeforeTrouble { None } else { step.predict.as_ref() };
@@ -176,7 +176,7 @@ fn step_text(
 
     html! {
         <>
-            if is_end && !notes.learned.is_empty() { { learned(*words, session) } }
+            if is_end && !lesson.learned.is_empty() { { learned(*words, session) } }
             <h2 class={title_class(session.title())}>{ session.title().to_string() }</h2>
             if session.position().is_some() {
                 <div class="with-knob">
@@ -195,8 +195,8 @@ fn step_text(
             { step.goal.as_ref().map(|it| task::card(session, it, &it.after, status, prose, Html::default(), on)).unwrap_or_default() }
             { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(prose, it)).unwrap_or_default() }
-            if is_end && !notes.newest_release.is_empty() {
-                <p class="runs">{ words.lesson.runs(session.lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
+            if is_end && !lesson.newest_release.is_empty() {
+                <p class="runs">{ words.lesson.runs(session.lesson.cluster.release.version) }{ " " }{ still(&lesson.newest_release) }</p>
             }
         </>
     }
@@ -245,7 +245,7 @@ fn learned(words: Words, session: &LessonSession) -> Html {
     html! {
         <section class="card-in learned" aria-label={words.lesson.learned}>
             <b>{ words.lesson.learned }</b>
-            <ul>{ for session.notes.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
+            <ul>{ for session.lesson.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
         </section>
     }
 }

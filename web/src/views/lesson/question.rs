@@ -5,7 +5,7 @@ use super::{
     prose::Prose,
 };
 use crate::ui::{icon, send};
-use engine::lab::lesson::{Paragraph, Piece, Predict, course::LECTURE};
+use engine::lab::lesson::{Paragraph, Piece, Predict, View, course::LECTURE};
 use model::{
     state::lesson::session::{LessonSession, Phase},
     text::Words,
@@ -28,7 +28,7 @@ pub(super) fn question(
         session.answers.correct_choices.as_ref()
     };
     // letters would clash with the programs' names, but in the lecture, choice A is about program A
-    let is_numbered = session.shows("programs") && session.lesson.name != LECTURE;
+    let is_numbered = session.shows(View::Programs) && session.lesson.name != LECTURE;
     let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
         let is_guess = session.answers.bet == Some(at);
         let came_true = marks.map(|it| it.get(at) == Some(&true));

@@ -33,7 +33,7 @@ pub(super) fn cards(words: Words, quotes: &[Quote]) -> Html {
 }
 
 pub fn find(session: &LessonSession, timeline: &Timeline) -> Vec<Quote> {
-    let wanted = session.picture().quotes.iter();
+    let wanted = session.figure().quotes.iter();
     wanted.filter_map(|(speaker, part)| Quote::find(timeline, *speaker, part)).collect()
 }
 

@@ -103,7 +103,7 @@ pub(super) fn candidates(view: &View, on: &Callback<Msg>) -> Html {
         <section class="candidates" aria-label={name}>
             <b>{ name }</b>
             <div>{ for buttons }</div>
-            if !has_tried && view.mode.notes.is_none() { <p>{ text.figure_7 }</p> }
+            if !has_tried && view.mode.file.is_none() { <p>{ text.figure_7 }</p> }
         </section>
     }
 }

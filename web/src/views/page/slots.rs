@@ -146,7 +146,7 @@ impl Slots {
     /// Returns how many requests of real programs there are to list. A lesson shows its own in the terminal.
     pub fn request_count(&self, state: &State) -> usize {
         let (lab, mode) = (&state.lab, state.mode());
-        if mode.notes.is_some() || mode.has_text() {
+        if mode.file.is_some() || mode.has_text() {
             return 0;
         }
         self.requests.borrow_mut().of_lab(lab).count(lab.timeline())

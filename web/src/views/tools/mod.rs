@@ -7,7 +7,7 @@
 //! # Adding a tool
 //!
 //! 1. Add it to `Tool` and `Tool::MENU` in `web/model/src/state/ui/level.rs`, and name it for
-//!    lessons in `MORE_VIEWS` of `engine/src/lab/lesson/read.rs`. In the first file,
+//!    lessons in `View` of `engine/src/lab/lesson/view.rs`. In the first file,
 //!    `Tool::FOR_LEARNERS` and `Level::has_member` may need it too.
 //! 2. List it here, and draw it in a new file of this folder.
 //! 3. Declare its words in `web/model/src/text/en/`. `tools` and `purposes` in

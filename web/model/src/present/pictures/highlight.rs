@@ -35,7 +35,7 @@ impl Highlight<'_> {
                 matches!(clause, Clause::Figure { figure: Figure::Last, .. })
                     && session.step().expect.contains(clause)
             }),
-            labels: &session.picture().lights,
+            labels: &session.figure().lights,
         })
     }
 }

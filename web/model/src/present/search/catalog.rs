@@ -11,7 +11,7 @@ use crate::state::{
 use engine::{
     base::Text,
     lab::{
-        lesson::{Lesson, Piece, Step},
+        lesson::{Lesson, LessonKind, Piece, Step},
         script::help,
     },
     sim::Scenario,
@@ -46,14 +46,10 @@ pub(super) fn as_one_entry(example: &Lesson) -> Lesson {
 
 fn reference(name: &str, steps: Vec<Step>) -> Lesson {
     Lesson {
-        name: name.into(),
-        title: String::new(),
-        topic: String::new(),
-        minutes: 0,
-        answers: Vec::new(),
-        cluster: Scenario::new(1, 1),
+        kind: LessonKind::Reference,
         apart: true,
         steps,
+        ..Lesson::new(name, Scenario::new(1, 1))
     }
 }
 

@@ -16,7 +16,7 @@ use crate::state::{lab::terminal::scrollback::Found, learn::library::Course};
 use edition::Passage;
 use engine::lab::{
     incident::Known,
-    lesson::{Lesson, notes::LessonKind},
+    lesson::{Lesson, LessonKind},
 };
 use quote::{first_sentence, plain, quote};
 use std::{collections::HashMap, rc::Rc};
@@ -53,11 +53,11 @@ pub const CONTROLS: &str = "controls";
 
 /// Returns the files of a course that the search looks at. The others repeat the steps of these.
 pub fn searched(course: &Course) -> Vec<Rc<Lesson>> {
-    let files = course.lessons.iter().filter_map(|file| match course.notes[&file.name].kind {
+    let files = course.lessons.iter().filter_map(|file| match file.kind {
         LessonKind::Lesson if !file.apart => Some(file.clone()),
         LessonKind::Example if !file.apart => Some(Rc::new(catalog::as_one_entry(file))),
         LessonKind::Example | LessonKind::Reference => Some(file.clone()),
-        LessonKind::Lesson | LessonKind::Lecture | LessonKind::List | _ => None,
+        LessonKind::Lesson | LessonKind::Lecture | LessonKind::List => None,
     });
     files.collect()
 }

@@ -199,13 +199,13 @@ impl State {
 
         let text = deck.to_lesson();
         let edited = if deck.has_pictures_of(&before) && text.len() <= BYTES_MAX {
-            reworded(session, &deck, open).map(|lesson| (Rc::new(lesson), session.notes.clone()))
+            reworded(session, &deck, open).map(Rc::new)
         } else {
-            LessonSession::of_file(OWN, &text).ok().map(|it| (it.lesson, it.notes))
+            LessonSession::of_file(OWN, &text).ok().map(|it| it.lesson)
         };
         let Some(edited) = edited else { return self.ui.warn(Noticed::DemoTooLong) };
         let deck = Rc::new(deck);
-        (session.lesson, session.notes) = edited;
+        session.lesson = edited;
         session.step = deck.step_of(open);
         session.deck = Some(deck.clone());
 

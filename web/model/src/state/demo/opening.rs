@@ -36,9 +36,7 @@ impl State {
         self.ui.notice = None;
         if is_damaged {
             self.ui.warn(Noticed::Flawed(flaws));
-        } else if let Some(wrong) =
-            play::untrue_with_notes(&first.lesson, &first.notes).into_iter().next()
-        {
+        } else if let Some(wrong) = play::untrue(&first.lesson).into_iter().next() {
             // the author needs to know, and everyone else can still read the lesson
             self.ui.warn(Noticed::Untrue(wrong));
         } else if !flaws.is_empty() {

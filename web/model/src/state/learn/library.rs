@@ -6,11 +6,10 @@ use crate::state::{
 };
 use engine::lab::lesson::{
     Lesson,
-    course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON, SHORT_COURSE, arrange_with_notes, moved},
-    notes::Notes,
-    read::read_with_notes,
+    course::{CHALLENGES, EARLIER_TASKS, FIRST_LESSON, SHORT_COURSE, arrange, moved},
+    read::read,
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 
 /// Everything that the page knows about the course.
 #[derive(Clone, Default, PartialEq)]
@@ -119,14 +118,9 @@ impl Library {
             return Some(LessonSession { challenge: Some(step), ..task });
         }
 
-        let all_notes = &self.course.as_ref()?.notes;
-        let notes = all_notes.get(&lesson.name)?.clone();
-        let earlier_tasks =
-            self.named(EARLIER_TASKS).cloned().zip(all_notes.get(EARLIER_TASKS).cloned());
-        (notes.pictures.len() == lesson.steps.len()).then(|| LessonSession {
-            earlier_tasks,
-            ..LessonSession::new(lesson, notes, step, true)
-        })
+        self.named(&lesson.name)?;
+        let earlier_tasks = self.named(EARLIER_TASKS).cloned();
+        Some(LessonSession { earlier_tasks, ..LessonSession::new(lesson, step, true) })
     }
 
     pub fn named(&self, name: &str) -> Option<&Rc<Lesson>> {
@@ -172,8 +166,6 @@ pub fn term(all: &[Rc<Lesson>], term: &str) -> Option<(Rc<Lesson>, usize)> {
 #[derive(PartialEq, Debug)]
 pub struct Course {
     pub lessons: Rc<Vec<Rc<Lesson>>>,
-    /// By their lessons' names.
-    pub notes: BTreeMap<String, Rc<Notes>>,
     pub topics: Vec<Topic>,
 }
 
@@ -181,14 +173,10 @@ impl Course {
     /// Reads the lessons of a file. Each begins with a line that has its name.
     pub fn read(text: &str) -> Course {
         let parts = text.split(BEGIN).skip(1).filter_map(|part| part.split_once('\n'));
-        let (lessons, notes): (Vec<_>, Vec<_>) =
-            parts.filter_map(|(name, text)| read_with_notes(name, text).ok()).unzip();
-        let mut notes = lessons.iter().map(|lesson| lesson.name.clone()).zip(notes).collect();
-        let lessons =
-            Vec::from_iter(arrange_with_notes(lessons, &mut notes).into_iter().map(Rc::new));
-        let topics = topics::read(&lessons, &notes);
-        let notes = notes.into_iter().map(|(name, notes)| (name, Rc::new(notes))).collect();
-        Course { lessons: Rc::new(lessons), notes, topics }
+        let lessons = parts.filter_map(|(name, text)| read(name, text).ok()).collect();
+        let lessons = Vec::from_iter(arrange(lessons).into_iter().map(Rc::new));
+        let topics = topics::read(&lessons);
+        Course { lessons: Rc::new(lessons), topics }
     }
 }
 

@@ -8,11 +8,10 @@
 
 use crate::state::{story::stories::StoryId, ui::learn::TopicId};
 use engine::lab::lesson::{
-    Lesson, Paragraph, Step,
+    Lesson, LessonKind, Paragraph, Step,
     course::{CHALLENGES, COURSE},
-    notes::{LessonKind, Notes},
 };
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 
 #[derive(PartialEq, Debug)]
 pub struct Topic {
@@ -36,12 +35,12 @@ pub enum Example {
 }
 
 /// Returns the topics. Whatever a line names that doesn't exist is left out, and a test finds it.
-pub(crate) fn read(all: &[Rc<Lesson>], notes: &BTreeMap<String, Notes>) -> Vec<Topic> {
+pub(crate) fn read(all: &[Rc<Lesson>]) -> Vec<Topic> {
     let steps = all.iter().filter(|it| it.name == COURSE).flat_map(|course| &course.steps);
-    steps.zip(TopicId::ALL).map(|(step, id)| topic(id, step, all, notes)).collect()
+    steps.zip(TopicId::ALL).map(|(step, id)| topic(id, step, all)).collect()
 }
 
-fn topic(id: TopicId, step: &Step, all: &[Rc<Lesson>], notes: &BTreeMap<String, Notes>) -> Topic {
+fn topic(id: TopicId, step: &Step, all: &[Rc<Lesson>]) -> Topic {
     let (mut lessons, mut examples, mut challenges) = (Vec::new(), Vec::new(), Vec::new());
     for address in &step.made_of {
         let (name, rest) = address.split_once('.').unwrap_or((address, "1"));
@@ -55,7 +54,7 @@ fn topic(id: TopicId, step: &Step, all: &[Rc<Lesson>], notes: &BTreeMap<String, 
         };
         if name == CHALLENGES {
             challenges.push(at);
-        } else if notes[name].kind == LessonKind::Example {
+        } else if file.kind == LessonKind::Example {
             examples.push(Example::File(name.into(), at));
         } else {
             lessons.push(file.clone());

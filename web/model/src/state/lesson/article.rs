@@ -8,9 +8,8 @@
 //!   each of its messages first makes it that figure. So its first click or drag counts.
 //! - **A figure that the reader has left** is kept as `Work`, like a stored step, and is replayed
 //!   from that.
-//! - **A step may have more figures**, called side figures, which the engine keeps in `Notes`. A
-//!   `LessonSession` is about one figure (`state/lesson/side.rs`), so a side figure has all that a
-//!   step has.
+//! - **A step may have more figures**, called side figures. A `LessonSession` is about one figure
+//!   (`state/lesson/side.rs`), so a side figure has all that a step has.
 //! - **A knob** lets the reader vary a figure. It builds its cluster once, and runs each position
 //!   on a copy (`state/lesson/knob.rs`).
 //! - **A figure's height** follows from its `FigurePlan` and the width, before anything plays. The
@@ -139,7 +138,7 @@ impl State {
     pub(crate) fn change_article(&mut self, msg: ArticleMsg) {
         let Some(open) = self.guide.session().filter(|_| self.is_article()) else { return };
         match msg {
-            ArticleMsg::Scrolled(figure) if let Some(session) = open.figure(figure) => {
+            ArticleMsg::Scrolled(figure) if let Some(session) = open.nth_figure(figure) => {
                 (self.article.section, self.article.side) = (session.step, session.side);
                 self.note_progress(&session);
                 self.write_address(false);
@@ -163,7 +162,7 @@ impl State {
     /// Gives the stage to a figure. The page stays where it is, and the history gets no entry.
     pub(crate) fn use_figure(&mut self, figure: usize) {
         let other = self.guide.session().filter(|it| it.figure_index() != figure);
-        let Some(next) = other.and_then(|open| open.figure(figure)) else { return };
+        let Some(next) = other.and_then(|open| open.nth_figure(figure)) else { return };
 
         // A result that's cut short would never get its marks.
         if self.lab.clock.excerpt_end().is_some() || self.is_touring() {
@@ -188,7 +187,7 @@ impl State {
 
     /// Returns a state of its own with a figure, just as it would open here.
     pub fn still(&self, figure: usize) -> Option<State> {
-        let session = self.guide.session()?.figure(figure)?;
+        let session = self.guide.session()?.nth_figure(figure)?;
         let name = work::name(&session);
         let stored =
             self.visit.work.get(&name).cloned().or_else(|| Work::load(&*self.device, &name));

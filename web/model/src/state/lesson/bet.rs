@@ -8,7 +8,7 @@ use crate::state::lab::{
 };
 use engine::{
     base::Time,
-    lab::{lesson::notes::Picture, script::Clause},
+    lab::{lesson::Figure, script::Clause},
     sim::{MomentId, Peer, timeline::Timeline},
 };
 use serde::{Deserialize, Serialize};
@@ -25,12 +25,7 @@ pub struct Plan {
 
 impl Plan {
     /// Plans a result whose commands have run from `since` to the playhead, and whose right answer has this clause.
-    pub fn new(
-        timeline: &mut Timeline,
-        since: MomentId,
-        clause: &Clause,
-        picture: &Picture,
-    ) -> Plan {
+    pub fn new(timeline: &mut Timeline, since: MomentId, clause: &Clause, result: &Figure) -> Plan {
         let last = timeline.cursor();
         let last_action = timeline.acts().last().map_or(since, |act| act.moment.max(since));
 
@@ -47,7 +42,7 @@ impl Plan {
 
         let settled = moment_after(timeline, decisive, AFTERMATH).min(last);
         timeline.seek(settled);
-        let quotes = picture.quotes.iter().map(|(speaker, text)| match *speaker {
+        let quotes = result.quotes.iter().map(|(speaker, text)| match *speaker {
             Peer::Client(client) => Clause::Prints { text: text.clone(), client },
             Peer::Member(_) => Clause::Logged(text.clone()),
         });

@@ -5,7 +5,7 @@ use crate::state::{
     lab::{Excerpt, Lab, clock::pace::Cue, steps::Zoom},
     ui::Sight,
 };
-use engine::{base::Time, lab::lesson::notes::Playback, sim::MomentId};
+use engine::{base::Time, lab::lesson::Playback, sim::MomentId};
 use std::ops::RangeInclusive;
 
 /// A clip begins this long before its first step, and the one before it ends there. The message

@@ -14,7 +14,7 @@ use engine::{
     base::MachineId,
     etcd::server::Request,
     lab::{
-        lesson::notes::{Cast, PicturePart},
+        lesson::{Cast, PicturePart, View},
         script::syntax::parse::parse_for_any,
     },
     sim::{Action, Peer, Reach, World},
@@ -106,16 +106,17 @@ struct SlidePicture<'a> {
 impl SlidePicture<'_> {
     fn new(state: &State) -> SlidePicture<'_> {
         let lesson = if state.is_figure() { state.guide.director() } else { None };
-        let cast = lesson.map(|it| it.cast(it.is_after())).unwrap_or_default();
+        let cast = lesson.map(|it| it.figure().cast.clone()).unwrap_or_default();
         SlidePicture { level: state.ui.level, member: state.member(), lesson, cast }
     }
 
-    fn is(&self, view: &str) -> bool {
+    fn is(&self, view: View) -> bool {
         self.lesson.is_some_and(|it| it.shows(view))
     }
 
     fn omitted(&self) -> impl Iterator<Item = &PicturePart> {
-        self.lesson.into_iter().flat_map(LessonSession::pictures).flat_map(|it| &it.without)
+        let steps = self.lesson.into_iter().map(LessonSession::written);
+        steps.flat_map(|step| step.figure.without.iter().chain(&step.result.without))
     }
 
     fn shows(&self, action: &Action, world: &World) -> bool {
@@ -130,7 +131,7 @@ impl SlidePicture<'_> {
             return false;
         }
 
-        if self.level.has_member() || self.is("store") {
+        if self.level.has_member() || self.is(View::Store) {
             let target = match action.reach() {
                 Reach::One(Peer::Member(member)) => Some(member),
                 Reach::One(Peer::Client(_)) | Reach::Two(..) | Reach::All => endpoint(action),
@@ -159,9 +160,10 @@ impl SlidePicture<'_> {
     /// Returns true if a picture of one member draws a topic.
     fn member_draws(&self, topic: Topic) -> bool {
         let is_part = |part| self.level == Level::Part(part);
-        let has_all_cards =
-            self.level == Level::Member && !self.is("modules") && self.omitted().next().is_none();
-        let has_store = self.is("store") || has_all_cards;
+        let has_all_cards = self.level == Level::Member
+            && !self.is(View::Modules)
+            && self.omitted().next().is_none();
+        let has_store = self.is(View::Store) || has_all_cards;
         match topic {
             Topic::Write => !is_part(Part::Leases),
             Topic::Read | Topic::History => has_store || is_part(Part::KeyIndex),
@@ -174,8 +176,8 @@ impl SlidePicture<'_> {
 
     /// Returns true if a picture of all members draws a topic.
     fn overview_draws(&self, topic: Topic) -> bool {
-        if self.is("roles") || self.is("members") {
-            return topic == Topic::Fault || topic == Topic::Membership && self.is("members");
+        if self.is(View::Roles) || self.is(View::Members) {
+            return topic == Topic::Fault || topic == Topic::Membership && self.is(View::Members);
         }
         let is_whole_ring = self.level == Level::Cluster && self.omitted().next().is_none();
         let has_revisions =

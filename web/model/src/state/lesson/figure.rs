@@ -18,7 +18,11 @@ use crate::state::{
     msg::LessonMsg,
     ui::level::Level,
 };
-use engine::{base::Time, lab::lesson::notes::PicturePart, sim::MomentId};
+use engine::{
+    base::Time,
+    lab::lesson::{PicturePart, View},
+    sim::MomentId,
+};
 use std::ops::RangeInclusive;
 
 /// A longer run gets a stop for only some of its steps, so that a finger can still hit each.
@@ -78,7 +82,7 @@ impl LessonSession {
 
     /// Returns the label of the button that plays the step's own commands, if the file has one.
     pub fn button_label(&self) -> Option<&str> {
-        self.pictures()[0].button.as_deref()
+        self.written().figure.button.as_deref()
     }
 
     /// Returns a copy that has the reader's answers, but nothing that holds on to their run.
@@ -184,14 +188,14 @@ impl State {
         let session = self.guide.session().filter(|it| self.is_figure() && !it.is_taken_over());
         let Some(session) = session.filter(|_| !self.ui.is_chosen) else { return Muted::default() };
 
-        let without = &session.pictures()[0].without;
-        let is_alone = session.shows("store") || session.shows("inside");
+        let without = &session.written().figure.without;
+        let is_alone = session.shows(View::Store) || session.shows(View::Inside);
         Muted {
             elections: without.contains(&PicturePart::Terms),
             bookkeeping: without.contains(&PicturePart::Indexes),
             upkeep: without.contains(&PicturePart::Details)
                 && session.views()[0].level.is_overview(),
-            members: session.shows("store"),
+            members: session.shows(View::Store),
             lone_member: if is_alone { session.sight().member } else { None },
         }
     }
@@ -199,7 +203,7 @@ impl State {
     fn stops(&self, session: &LessonSession) -> Vec<Stop> {
         let lab = &self.lab;
         // without a tour, the modules' button plays by the clock, and may pass several stories
-        let is_timed = session.shows("modules") && session.plays() && !session.has_tour();
+        let is_timed = session.shows(View::Modules) && session.plays() && !session.has_tour();
         let shows_story = self.ui.level == Level::Member
             && session.figure_run() != Some(FigureRun::Own)
             && !is_timed;
@@ -251,8 +255,11 @@ impl State {
         let write = if is_write { self.wanted_writes().into_iter().next() } else { None };
         let (key, value) = write.unzip();
         // a store alone only shows what happens at its own member
-        let member =
-            if session.shows("store") { session.sight().member } else { self.lab.composer.member };
+        let member = if session.shows(View::Store) {
+            session.sight().member
+        } else {
+            self.lab.composer.member
+        };
         self.lab.composer = Composer { key, value, member, ..self.lab.composer.with_verb(verb) };
     }
 

@@ -13,10 +13,7 @@ use std::rc::Rc;
 
 impl LessonSession {
     pub fn knob(&self) -> Option<&Knob> {
-        match self.side_figure() {
-            Some(side) => side.knob.as_ref(),
-            None => self.notes.knob(self.step),
-        }
+        self.written().figure.knob.as_ref()
     }
 
     /// Returns the index of the knob's position.

@@ -253,7 +253,6 @@ impl State {
             && translated.beside(session.side).is_some()
         {
             session.lesson = translated.lesson;
-            session.notes = translated.notes;
             session.earlier_tasks = translated.earlier_tasks;
         }
     }
@@ -309,7 +308,7 @@ impl State {
             return self.turn(beside);
         }
 
-        let Some(mut next) = beside(open.figure_index()).and_then(|at| open.figure(at)) else {
+        let Some(mut next) = beside(open.figure_index()).and_then(|at| open.nth_figure(at)) else {
             return;
         };
         next.answers.position =
@@ -377,7 +376,7 @@ impl State {
         if !self.is_editing() {
             self.play_clip();
         }
-        let has_button = self.guide.session().is_some_and(|it| it.picture().button.is_some());
+        let has_button = self.guide.session().is_some_and(|it| it.figure().button.is_some());
         let keeps_playhead = is_figure || has_button || self.guide.is_example();
         if let Some(work) = before_reload.filter(|it| keeps_playhead || it.answers.has_played) {
             self.resume_clip(&work);

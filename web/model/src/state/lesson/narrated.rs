@@ -7,12 +7,12 @@ use engine::sim::{MomentId, timeline::Timeline};
 impl LessonSession {
     /// Returns true until the visitor takes over, because the story isn't about their commands.
     pub fn is_narrating(&self) -> bool {
-        self.notes.is_narrated && !self.is_taken_over()
+        self.lesson.is_narrated && !self.is_taken_over()
     }
 
     /// As in a lesson, a figure without `picture play:` opens at its end.
     pub(super) fn is_still_sentence(&self) -> bool {
-        self.notes.is_narrated && self.pictures()[0].playback.is_none()
+        self.lesson.is_narrated && self.written().figure.playback.is_none()
     }
 
     /// Returns the moment at which the step's earlier figures have stopped, if this one plays on from there.
@@ -22,14 +22,14 @@ impl LessonSession {
         timeline: &mut Timeline,
         began: MomentId,
     ) -> Option<MomentId> {
-        if !self.notes.is_narrated || !self.follows_its_step() || !self.written().lab.is_empty() {
+        if !self.lesson.is_narrated || !self.follows_its_step() || !self.written().lab.is_empty() {
             return None;
         }
 
         let before = self.beside(self.side - 1)?;
         let end = timeline.cursor();
         let since = before.end_of_last_sentence(timeline, began).unwrap_or(began);
-        seek_first(timeline, before.picture().until.as_ref()?, since);
+        seek_first(timeline, before.figure().until.as_ref()?, since);
         let stop = timeline.cursor();
         timeline.seek(end);
         Some(stop)

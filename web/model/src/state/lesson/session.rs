@@ -17,11 +17,10 @@ use crate::state::{
 use engine::{
     lab::{
         lesson::{
-            Choice, Lesson, Paragraph, Step,
+            Choice, Lesson, LessonKind, Paragraph, Step, View,
             judge::Judge,
-            notes::{LessonKind, Notes},
             play,
-            read::{Mistake, read_with_notes},
+            read::{Mistake, read},
         },
         script::Clause,
     },
@@ -37,7 +36,6 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct LessonSession {
     pub lesson: Rc<Lesson>,
-    pub notes: Rc<Notes>,
     /// The lesson came with the page.
     pub is_ours: bool,
     /// The lesson is a demo, which the page can edit.
@@ -53,7 +51,7 @@ pub struct LessonSession {
     /// The step is open as the challenge with this index.
     pub challenge: Option<usize>,
     /// Our tasks as earlier releases had them.
-    pub earlier_tasks: Option<(Rc<Lesson>, Rc<Notes>)>,
+    pub earlier_tasks: Option<Rc<Lesson>>,
     /// The index of the one in which the run on the stage began.
     pub earlier_task: Option<usize>,
     /// It has seen the run on the stage up to some moment.
@@ -149,12 +147,10 @@ pub struct Outcome {
 
 impl LessonSession {
     /// Returns a step that has no cluster yet.
-    pub fn new(lesson: Rc<Lesson>, notes: Rc<Notes>, step: usize, is_ours: bool) -> LessonSession {
-        assert_eq!(notes.pictures.len(), lesson.steps.len(), "each step has its pictures");
+    pub fn new(lesson: Rc<Lesson>, step: usize, is_ours: bool) -> LessonSession {
         let waits = lesson.steps[step].goal.is_some();
         LessonSession {
             lesson,
-            notes,
             is_ours,
             deck: None,
             step,
@@ -182,7 +178,7 @@ impl LessonSession {
             deck: self.deck.clone(),
             challenge: if step == self.step { self.challenge } else { None },
             earlier_tasks: self.earlier_tasks.clone(),
-            ..LessonSession::new(self.lesson.clone(), self.notes.clone(), step, self.is_ours)
+            ..LessonSession::new(self.lesson.clone(), step, self.is_ours)
         }
     }
 
@@ -191,9 +187,9 @@ impl LessonSession {
     /// # Errors
     /// The text's first mistake.
     pub fn of_file(name: &str, text: &str) -> Result<LessonSession, Mistake> {
-        let (lesson, notes) = read_with_notes(name, text)?;
+        let lesson = read(name, text)?;
         let deck = Deck::parse(text).filter(|deck| deck.shown().count() == lesson.steps.len());
-        let first = LessonSession::new(Rc::new(lesson), Rc::new(notes), 0, false);
+        let first = LessonSession::new(Rc::new(lesson), 0, false);
         Ok(LessonSession { deck: deck.map(Rc::new), ..first })
     }
 
@@ -205,20 +201,20 @@ impl LessonSession {
 
     /// Returns true in our own references, where readers look up a single step.
     pub fn is_looked_up(&self) -> bool {
-        self.notes.kind == LessonKind::Reference && self.is_ours
+        self.lesson.kind == LessonKind::Reference && self.is_ours
     }
 
     pub fn is_example(&self) -> bool {
-        self.notes.kind == LessonKind::Example
+        self.lesson.kind == LessonKind::Example
     }
 
     pub fn is_lecture(&self) -> bool {
-        self.notes.kind == LessonKind::Lecture
+        self.lesson.kind == LessonKind::Lecture
     }
 
     /// Returns true if the step is a section of an article.
     pub fn is_section(&self) -> bool {
-        self.notes.kind == LessonKind::Lesson && self.deck.is_none() && self.challenge.is_none()
+        self.lesson.kind == LessonKind::Lesson && self.deck.is_none() && self.challenge.is_none()
     }
 
     /// Returns true if an example goes on after this step.
@@ -240,7 +236,7 @@ impl LessonSession {
         let step = self.step();
         let is_plain = step.predict.is_none() && step.goal.is_none() && !step.tells_story();
         (self.step, self.side) == (self.end(), 0)
-            && !self.notes.learned.is_empty()
+            && !self.lesson.learned.is_empty()
             && is_plain
             && self.knob().is_none()
             && !self.plays()
@@ -261,7 +257,7 @@ impl LessonSession {
 
     pub fn step(&self) -> &Step {
         match self.earlier_tasks.as_ref().zip(self.earlier_task) {
-            Some(((earlier, _), at)) => &earlier.steps[at],
+            Some((earlier, at)) => &earlier.steps[at],
             None => self.written(),
         }
     }
@@ -269,7 +265,7 @@ impl LessonSession {
     /// Returns the step's paragraphs above its figure, and those below it.
     pub fn paragraphs(&self) -> (&[Paragraph], &[Paragraph]) {
         let text = &self.step().text;
-        let above = self.pictures()[0].paragraphs_above;
+        let above = self.written().paragraphs_above;
         text.split_at(above.map_or(text.len(), |count| count.min(text.len())))
     }
 
@@ -313,7 +309,8 @@ impl LessonSession {
 
     /// Returns true if readers go through the lesson by themselves, from its first step to its last.
     pub fn is_in_course(&self) -> bool {
-        self.notes.kind == LessonKind::Lesson && (!self.lesson.apart || self.lesson.borrows_steps())
+        self.lesson.kind == LessonKind::Lesson
+            && (!self.lesson.apart || self.lesson.borrows_steps())
     }
 
     /// Notes that the reader is about to change the cluster. In a task, that's what they're asked to do.
@@ -349,8 +346,8 @@ impl LessonSession {
         ui.terminal = TerminalPane::default();
         ui.lead_to(self.sight());
         ui.options.choice = self.choice();
-        ui.options.half = self.picture().key.as_ref().map(|_| Half::Store);
-        ui.why = self.shows("why").then_some(Why::Moment);
+        ui.options.half = self.figure().key.as_ref().map(|_| Half::Store);
+        ui.why = self.shows(View::Why).then_some(Why::Moment);
     }
 
     /// Sets up the step's cluster. The clock is stopped so that the text stays true, except at the end of a lesson.
@@ -360,7 +357,7 @@ impl LessonSession {
         let (mut timeline, began) = self.run_position().unwrap_or_else(|| self.scene());
         let last_sentence_end = self.end_of_last_sentence(&mut timeline, began);
         let start = last_sentence_end.unwrap_or(began);
-        if let Some(clause) = &self.picture().until {
+        if let Some(clause) = &self.figure().until {
             seek_first(&mut timeline, clause, start);
         }
         // a task's terminal is for the reader's own commands
@@ -472,19 +469,15 @@ impl LessonSession {
     /// Moves the playhead from the end of the bet's commands to where its result stops.
     fn plan(&self, timeline: &mut Timeline, since: MomentId, proven: Option<&Clause>) -> Plan {
         let (step, last) = (self.step(), timeline.cursor());
-        let picture = &self.pictures()[1];
-        if let Some(clause) = &picture.until {
+        let result = &self.written().result;
+        if let Some(clause) = &result.until {
             seek_first(timeline, clause, since);
             return Plan { start: since, decisive: timeline.cursor(), end: timeline.cursor() };
         }
         let Some(clause) = proven else { return Plan { start: since, decisive: last, end: last } };
 
-        let mut plan = Plan::new(timeline, since, clause, picture);
-        let view = picture.view.as_ref().or(step.show.as_ref());
-        let is_tool = matches!(
-            view.and_then(|(name, _)| Level::named(name)),
-            Some(Level::Tool(_) | Level::Programs)
-        );
+        let mut plan = Plan::new(timeline, since, clause, result);
+        let is_tool = matches!(Level::from(self.view_of(true).0), Level::Tool(_) | Level::Programs);
         // a task and a story go on from the end of the commands, and a tool sums up all of them
         if step.goal.is_some() || step.story_steps[1].is_some() || is_tool {
             plan.end = last;
@@ -547,7 +540,7 @@ impl LessonSession {
         if ui.presenting
             && ui.level == Level::Member
             && is_walked
-            && !(self.shows("modules") && (self.plays() || self.knob().is_some()))
+            && !(self.shows(View::Modules) && (self.plays() || self.knob().is_some()))
             && !self.answers.is_rewound
             && let Some(story_cursor) = &mut self.story_cursor
         {
@@ -558,13 +551,13 @@ impl LessonSession {
 
     /// Returns true if the picture follows a request through a member.
     pub fn follows_request(&self) -> bool {
-        self.shows("path") || self.shows("modules")
+        self.shows(View::Path) || self.shows(View::Modules)
     }
 
     /// With `show: path` or `show: modules`, follows the newest request, unless the step names a story.
     fn follow(&mut self, lab: &Lab) {
         // a story would hide all other traffic, which the modules don't draw anyway
-        let is_modules = self.shows("modules");
+        let is_modules = self.shows(View::Modules);
         if self.answers.detour.is_some() && lab.clock.playback.playing && !is_modules {
             self.story_cursor = None;
             return;
@@ -578,7 +571,7 @@ impl LessonSession {
         let newest = newest_request(lab.timeline()).map(|begun| begun.id);
         if newest != self.story_cursor.as_ref().map(|it| it.story.id) {
             // a step that names a member isn't about an earlier request to another one
-            let named = self.view().and_then(|(_, member)| *member);
+            let named = self.view_of(self.is_after()).1;
             let story_cursor = newest.and_then(|began| StoryCursor::at(began, 0, lab));
             self.story_cursor = story_cursor.filter(|StoryCursor { story, .. }| {
                 named.is_none_or(|named| named == story.member)

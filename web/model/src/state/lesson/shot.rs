@@ -1,4 +1,4 @@
-//! The picture of a lesson's step: its view, its subject and its last moment.
+//! The figure of a lesson's step: its view, its subject and its last moment.
 
 use super::{
     clip::Clip,
@@ -15,10 +15,7 @@ use crate::state::{
 use engine::{
     base::MachineId,
     lab::{
-        lesson::{
-            course::LECTURE,
-            notes::{Cast, Picture, Playback},
-        },
+        lesson::{Figure, Playback, Step, View, course::LECTURE},
         script::Clause,
     },
     sim::{MomentId, timeline::Timeline},
@@ -33,23 +30,15 @@ impl LessonSession {
             || self.answers.is_solved
     }
 
-    /// Returns the first picture, and that of the result.
-    pub fn pictures(&self) -> &[Picture; 2] {
-        self.side_figure().map_or(&self.notes.pictures[self.step], |side| &side.pictures)
+    /// Returns the figure that's shown now.
+    pub fn figure(&self) -> &Figure {
+        self.figure_of(self.is_after())
     }
 
-    pub fn picture(&self) -> &Picture {
-        &self.pictures()[usize::from(self.is_after())]
-    }
-
-    /// Returns what the first picture draws, or the result. A result without a list of its own keeps the first one's.
-    pub fn cast(&self, is_result: bool) -> Cast {
-        let first = self.pictures()[0].cast.clone();
-        let mut cast = self.pictures()[usize::from(is_result)].cast.clone();
-        cast.members = cast.members.or(first.members);
-        cast.clients = cast.clients.or(first.clients);
-        cast.keys = cast.keys.or(first.keys);
-        cast
+    /// Returns the figure with which the step opens, or that of its result.
+    pub fn figure_of(&self, is_result: bool) -> &Figure {
+        let step = self.written();
+        if is_result { &step.result } else { &step.figure }
     }
 
     /// A task's cluster is the reader's at once, and a story has its own way to play.
@@ -58,9 +47,9 @@ impl LessonSession {
         if step.goal.is_some() || step.tells_story() {
             None
         } else if self.is_example() {
-            self.pictures()[0].playback.or(Some(Playback::LastAction))
+            self.written().figure.playback.or(Some(Playback::LastAction))
         } else {
-            self.pictures()[0].playback
+            self.written().figure.playback
         }
     }
 
@@ -79,23 +68,23 @@ impl LessonSession {
         if self.answers.has_played || self.open_clip().is_none() && !self.opens_with_tour() {
             None
         } else {
-            self.picture().button.as_deref()
+            self.figure().button.as_deref()
         }
     }
 
     pub fn is_stepwise(&self) -> bool {
-        self.pictures()[1].playback == Some(Playback::StepByStep)
+        self.written().result.playback == Some(Playback::StepByStep)
     }
 
     pub fn has_quotes(&self) -> bool {
-        let [first, result] = self.pictures();
+        let Step { figure, result, .. } = self.written();
         // readers who do a task themselves have their answers in the terminal
-        !first.quotes.is_empty()
+        !figure.quotes.is_empty()
             || !result.quotes.is_empty() && (self.is_after() || self.is_undecided())
     }
 
     pub fn has_time_axis(&self) -> bool {
-        self.step().predict.is_some() && self.pictures()[1].has_time_axis
+        self.step().predict.is_some() && self.written().result.has_time_axis
     }
 
     /// Returns true while the stage has the last moment of the step's picture.
@@ -111,28 +100,33 @@ impl LessonSession {
         is_there && self.phase() != Phase::ShowingResult && self.answers.detour.is_none()
     }
 
-    pub(super) fn view(&self) -> Option<&(String, Option<MachineId>)> {
-        self.picture().view.as_ref().or(self.step().show.as_ref())
+    /// Returns the view of the first figure or of the result, and the member that it's about.
+    pub fn view_of(&self, is_result: bool) -> (View, Option<MachineId>) {
+        let view = |figure: &Figure| (figure.view, figure.member);
+        let today = view(self.figure_of(is_result));
+        // an earlier version of a task has its own view, unless today's result turns to another
+        if self.earlier_task.is_some() && today == view(&self.written().figure) {
+            return view(&self.step().figure);
+        }
+        today
     }
 
     /// Returns what the first picture and the result's show, as far as the file says.
     pub fn views(&self) -> [Sight; 2] {
         let step = self.written();
-        let view = |after: usize| {
-            let named = self.pictures()[after].view.as_ref().or(step.show.as_ref());
-            let level = match step.story_steps[after] {
-                Some(_) => Some(Level::Member),
-                None => named.and_then(|(name, _)| Level::named(name)),
-            };
-            Sight { level: level.unwrap_or_default(), member: named.and_then(|it| it.1) }
+        let sight = |is_result: bool| {
+            let figure = self.figure_of(is_result);
+            let has_story = step.story_steps[usize::from(is_result)].is_some();
+            let level = if has_story { Level::Member } else { figure.view.into() };
+            Sight { level, member: figure.member }
         };
         let has_result = step.predict.is_some() || step.goal.is_some();
-        [view(0), view(usize::from(has_result))]
+        [sight(false), sight(has_result)]
     }
 
-    /// Returns true if the step's view has this name.
-    pub fn shows(&self, name: &str) -> bool {
-        self.view().is_some_and(|(shown, _)| shown == name)
+    /// Returns true if the figure that's shown now has this view.
+    pub fn shows(&self, view: View) -> bool {
+        self.view_of(self.is_after()).0 == view
     }
 
     /// What the step shows: its story's member, its view, or else the cluster.
@@ -142,18 +136,18 @@ impl LessonSession {
         {
             return story_cursor.sight();
         }
-        let Some((name, member)) = self.view() else { return Sight::default() };
-        Sight { level: Level::named(name).unwrap_or_default(), member: *member }
+        let (view, member) = self.view_of(self.is_after());
+        Sight { level: view.into(), member }
     }
 
     pub(super) fn choice(&self) -> Choice {
         if self.earlier_task.is_some() {
             return Choice::default();
         }
-        let picture = self.picture();
-        let at = picture.revision.filter(|_| self.sight().level == Level::Part(Part::KeyIndex));
-        let key = picture.key.as_deref().map(Into::into);
-        Choice { key, at, is_expanded: self.shows("heap"), ..Choice::default() }
+        let figure = self.figure();
+        let at = figure.revision.filter(|_| self.sight().level == Level::Part(Part::KeyIndex));
+        let key = figure.key.as_deref().map(Into::into);
+        Choice { key, at, is_expanded: self.shows(View::LeaseHeap), ..Choice::default() }
     }
 
     /// Returns the steps of a story that the picture goes through.
@@ -161,7 +155,7 @@ impl LessonSession {
         let steps = &self.story_cursor.as_ref()?.story.steps;
         let place = |name: &String| steps.iter().position(|step| step.kind.name() == *name);
         let last = self.step().story_steps[usize::from(self.is_after())].as_ref()?;
-        Some(place(self.picture().from.as_ref()?)?..=place(last)?)
+        Some(place(self.figure().from.as_ref()?)?..=place(last)?)
     }
 
     /// Goes to the last of those steps.

@@ -2,18 +2,14 @@
 
 use super::session::{Answers, LessonSession};
 use engine::{
-    lab::lesson::{
-        Step,
-        notes::{SideFigure, SideStart},
-        play,
-    },
+    lab::lesson::{SideFigure, SideStart, Step, play},
     sim::{MomentId, timeline::Timeline},
 };
 
 impl LessonSession {
     /// Returns an untouched figure of the same step, if it has one with this number. Its own is 0.
     pub fn beside(&self, side: usize) -> Option<LessonSession> {
-        let sides = self.notes.side_figures(self.step);
+        let sides = self.side_figures(self.step);
         let Some(index) = side.checked_sub(1) else { return Some(self.at(self.step)) };
         let answers =
             Answers { waits: sides.get(index)?.step.goal.is_some(), ..Answers::default() };
@@ -31,7 +27,7 @@ impl LessonSession {
     }
 
     /// Returns the one with this index.
-    pub fn figure(&self, index: usize) -> Option<LessonSession> {
+    pub fn nth_figure(&self, index: usize) -> Option<LessonSession> {
         let (step, side) = self.places().nth(index)?;
         self.at(step).beside(side)
     }
@@ -41,23 +37,25 @@ impl LessonSession {
     }
 
     pub fn next_figure(&self) -> Option<LessonSession> {
-        self.figure(self.figure_index() + 1)
+        self.nth_figure(self.figure_index() + 1)
     }
 
     pub fn is_last(&self) -> bool {
-        self.step + 1 == self.lesson.steps.len()
-            && self.side == self.notes.side_figures(self.step).len()
+        self.step + 1 == self.lesson.steps.len() && self.side == self.side_figures(self.step).len()
     }
 
     /// Returns the step and the number of each figure.
     fn places(&self) -> impl Iterator<Item = (usize, usize)> {
-        let of_step =
-            |step| (0..=self.notes.side_figures(step).len()).map(move |side| (step, side));
+        let of_step = |step| (0..=self.side_figures(step).len()).map(move |side| (step, side));
         (0..self.lesson.steps.len()).flat_map(of_step)
     }
 
-    pub(super) fn side_figure(&self) -> Option<&SideFigure> {
-        self.notes.side_figures(self.step).get(self.side.checked_sub(1)?)
+    fn side_figures(&self, step: usize) -> &[SideFigure] {
+        &self.lesson.steps[step].side_figures
+    }
+
+    fn side_figure(&self) -> Option<&SideFigure> {
+        self.side_figures(self.step).get(self.side.checked_sub(1)?)
     }
 
     /// Returns the figure's lines as today's file has them.

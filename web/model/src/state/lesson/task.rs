@@ -121,35 +121,28 @@ impl LessonSession {
 
     /// Returns the keys and values that the parts without a tick ask for.
     pub fn wanted_writes(&self) -> Vec<(&str, &str)> {
+        let Some(goal) = &self.step().goal else { return Vec::new() };
         let mut writes = Vec::new();
-        let marks = self.step().goal.iter().flat_map(|goal| &goal.marks);
-        for (part, ((clause, _), has_tick)) in marks.zip(&self.answers.reached).enumerate() {
+        for (part, ((clause, _), has_tick)) in
+            goal.marks.iter().zip(&self.answers.reached).enumerate()
+        {
             if *has_tick {
                 continue;
             }
             if let Clause::Key { key, value: Some(value), .. } = clause {
                 writes.push((key.as_str(), value.as_str()));
             }
-            let conditions = self.conditions().iter().filter(|it| it.part() == part);
+            let conditions = goal.conditions.iter().filter(|it| it.part() == part);
             writes.extend(conditions.flat_map(Condition::writes));
         }
         writes.dedup();
         writes
     }
 
-    fn conditions(&self) -> &[Condition] {
-        match self.earlier_tasks.as_ref().zip(self.earlier_task) {
-            Some(((_, notes), at)) => notes.conditions(at),
-            None => {
-                self.side_figure().map_or(self.notes.conditions(self.step), |it| &it.conditions)
-            }
-        }
-    }
-
     fn new_judge(&self, run: &Timeline) -> Option<Judge> {
         // after a bet, the task begins where the bet's result ends
         let goal = self.step().goal.as_ref().filter(|_| !self.is_undecided())?;
-        Some(Judge::new(goal, self.conditions(), run, self.answers.since))
+        Some(Judge::new(goal, run, self.answers.since))
     }
 
     /// Judges the moments that the picture has shown since the last call.
@@ -226,7 +219,7 @@ impl LessonSession {
     /// of each is all that led to it.
     pub fn earlier_versions(&self) -> impl Iterator<Item = (usize, &Step)> {
         let address = self.address();
-        let all = self.earlier_tasks.iter().flat_map(|(earlier, _)| &earlier.steps);
+        let all = self.earlier_tasks.iter().flat_map(|earlier| &earlier.steps);
         all.enumerate().filter(move |(_, step)| step.made_of.contains(&address))
     }
 

@@ -3,6 +3,7 @@
 
 use super::session::LessonSession;
 use crate::state::{State, guide::Guide, lab::Lab, story::cursor::StoryCursor};
+use engine::lab::lesson::View;
 use std::ops::RangeInclusive;
 
 /// The time to follow the request's tile, and to read a short caption.
@@ -20,14 +21,14 @@ pub enum TourDue {
 impl LessonSession {
     /// Returns true if the picture is the modules, and the file names the step at which it ends.
     pub(super) fn has_tour(&self) -> bool {
-        self.shows("modules")
+        self.shows(View::Modules)
             && self.step().story_steps[usize::from(self.is_after())].is_some()
             && !self.is_taken_over()
     }
 
     /// Returns true if a button or a guess plays the tour. Any other one opens at its end.
     pub(super) fn plays_tour(&self) -> bool {
-        self.has_tour() && (self.is_after() || self.pictures()[0].playback.is_some())
+        self.has_tour() && (self.is_after() || self.written().figure.playback.is_some())
     }
 
     /// Returns true if the first picture plays a tour, and has the stage.
@@ -50,7 +51,7 @@ impl LessonSession {
     /// Returns the step that the file has the picture begin with. A result goes on from its question.
     pub(super) fn first_story_step(&self) -> Option<usize> {
         let asked_at = self.step().story_steps[0].as_ref().filter(|_| self.is_after());
-        self.story_index(self.picture().from.as_ref()).or(self.story_index(asked_at))
+        self.story_index(self.figure().from.as_ref()).or(self.story_index(asked_at))
     }
 
     /// Returns how many of the story's steps have happened at the tour's start, and at its end.

@@ -99,7 +99,7 @@ impl State {
 
     /// In an article, the reader may have scrolled to a step without using its figure.
     fn offered_work(&self, open: &LessonSession) -> Option<u32> {
-        let in_sight = || self.runs.offered_at(&open.figure(self.figure_in_sight()?)?);
+        let in_sight = || self.runs.offered_at(&open.nth_figure(self.figure_in_sight()?)?);
         let is_any_offered = self.runs.all.iter().any(|kept| kept.origin.is_some());
         self.runs
             .offered_at(open)

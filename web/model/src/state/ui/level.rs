@@ -1,6 +1,6 @@
 //! What the stage shows: the cluster as a ring, in rows or in lanes, the programs, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
 
-use engine::{base::MachineId, etcd::etcdctl::parse::value::node};
+use engine::{base::MachineId, etcd::etcdctl::parse::value::node, lab::lesson::View};
 
 /// The picture on the stage. `UiState::member` says which member it's about.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -34,10 +34,6 @@ macro_rules! views {
             /// The name in addresses and lessons.
             pub const fn name(self) -> &'static str {
                 match self { $($enum::$variant => $name),* }
-            }
-
-            fn named(name: &str) -> Option<$enum> {
-                $enum::ALL.iter().copied().find(|it| it.name() == name)
             }
         }
     };
@@ -132,22 +128,38 @@ impl MapPart {
     }
 }
 
+impl From<View> for Level {
+    /// A view that only lessons have stands in for the ring or for a member's inside.
+    fn from(view: View) -> Level {
+        match view {
+            View::Ring | View::Why | View::Store | View::Roles | View::Members => Level::Cluster,
+            View::Rows => Level::Rows,
+            View::Terms => Level::Terms,
+            View::Lanes => Level::Lanes,
+            View::Programs => Level::Programs,
+            View::Inside | View::Path | View::Modules => Level::Member,
+            View::Raft => Level::Part(Part::Raft),
+            View::Wal => Level::Part(Part::Wal),
+            View::KeyIndex => Level::Part(Part::KeyIndex),
+            View::Database => Level::Part(Part::Database),
+            View::Watchers => Level::Part(Part::Watchers),
+            View::Leases | View::LeaseHeap => Level::Part(Part::Leases),
+            View::Txn => Level::Part(Part::Txn),
+            View::Journal => Level::Tool(Tool::Journal),
+            View::Metrics => Level::Tool(Tool::Metrics),
+            View::Alerts => Level::Tool(Tool::Alerts),
+            View::History => Level::Tool(Tool::History),
+            View::Odds => Level::Tool(Tool::Odds),
+            View::Users => Level::Tool(Tool::Users),
+            View::Versions => Level::Tool(Tool::Versions),
+        }
+    }
+}
+
 impl Level {
-    /// Returns the level for a name after `show:`. `why` has none, because it's in the column.
+    /// Returns the level for a view's name in a link. The ring has none, because it's the default.
     pub fn named(name: &str) -> Option<Level> {
-        let part = match name {
-            "inside" | "path" | "modules" => return Some(Level::Member),
-            "rows" | "log" | "logs" => return Some(Level::Rows),
-            "terms" => return Some(Level::Terms),
-            "lanes" => return Some(Level::Lanes),
-            "programs" | "clients" => return Some(Level::Programs),
-            "pages" => Some(Part::Database),
-            "storage" => Some(Part::KeyIndex),
-            "heap" => Some(Part::Leases),
-            "watch" => Some(Part::Watchers),
-            name => Part::named(name),
-        };
-        part.map(Level::Part).or_else(|| Tool::named(name).map(Level::Tool))
+        View::named(name).map(Level::from).filter(|level| *level != Level::Cluster)
     }
 
     /// Returns its name in a lesson's `show:`.
@@ -232,7 +244,7 @@ pub enum Tab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use engine::lab::lesson::read::{PANELS, VIEWS, read};
+    use engine::lab::lesson::read::read;
 
     const N2: Option<MachineId> = Some(MachineId(2));
 
@@ -270,13 +282,15 @@ mod tests {
 
     #[test]
     fn every_name_in_a_lesson_opens_its_view() {
-        for name in PANELS.into_iter().filter(|name| !["why", "path"].contains(name)) {
-            assert!(Level::named(name).is_some(), "{name}");
+        let parts = Part::ALL.iter().map(|part| Level::Part(*part));
+        for level in parts.chain(Tool::ALL.iter().map(|tool| Level::Tool(*tool))) {
+            assert_eq!(Level::named(level.name()), Some(level));
         }
+        assert_eq!(["inside", "path", "modules"].map(Level::named), [Some(Level::Member); 3]);
+        assert_eq!(["programs", "clients"].map(Level::named), [Some(Level::Programs); 2]);
         let old = ["pages", "storage", "watch"].map(|name| Level::named(name).expect(name));
         assert_eq!(old, [Part::Database, Part::KeyIndex, Part::Watchers].map(Level::Part));
         assert_eq!(["rows", "log", "logs"].map(Level::named), [Some(Level::Rows); 3]);
-        assert!(VIEWS.into_iter().all(|name| Level::named(name).is_some()));
 
         for name in Part::ALL.iter().map(|it| it.name()).chain(["lanes", "terms"]) {
             let head = "---\ntitle: Views\nminutes: 1\ncluster: 3\n---";

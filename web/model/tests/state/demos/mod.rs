@@ -15,7 +15,7 @@ use engine::{
     base::{MachineId, Rng},
     lab::{
         lesson::{
-            Piece,
+            Piece, View,
             course::LECTURE,
             play,
             read::{BYTES_MAX, read},
@@ -29,6 +29,7 @@ use model::{
     state::{
         State,
         demo::{DeckMsg, deck::Deck},
+        guide::Guide,
         msg::{GestureMsg, LessonMsg, Msg},
         storage::device::NotStored,
         ui::{
@@ -252,14 +253,22 @@ fn a_caption_that_is_too_long_stays_whole_and_gets_a_warning() {
 fn typing_gives_the_lesson_of_the_file_without_reading_all_of_it_again() {
     let mut tab = Tab::with_demo();
     tab.edit(DeckMsg::Open(tab.deck().shown().nth(2).expect("a third slide")));
-    let pictures = tab.session().notes.clone();
     for edit in [DeckMsg::Title, DeckMsg::Caption, DeckMsg::Notes] {
         for text in [" One\n\n**two** ", "", "Three"] {
             tab.edit(edit(text.into()));
             assert_eq!(Ok(&*tab.session().lesson), read("own", &tab.deck().to_string()).as_ref());
         }
     }
-    assert!(Rc::ptr_eq(&pictures, &tab.session().notes));
+
+    // the file doesn't have this, so reading it again would drop it
+    let Guide::Lesson { session, .. } = &mut tab.state.guide else { panic!("a demo is open") };
+    Rc::make_mut(&mut session.lesson).steps[0].quiet = true;
+    for edit in [DeckMsg::Title, DeckMsg::Caption, DeckMsg::Notes] {
+        for text in [" One\n\n**two** ", "", "Three"] {
+            tab.edit(edit(text.into()));
+        }
+    }
+    assert!(tab.session().lesson.steps[0].quiet);
 
     tab.edit(DeckMsg::Notes("x".repeat(BYTES_MAX)));
     assert_eq!(tab.notice(), Some(Noticed::DemoTooLong));
@@ -277,7 +286,7 @@ fn edits_outlast_a_reload_a_file_and_a_longer_run() {
     tab.send(Msg::Show(Level::Part(Part::Wal)));
     tab.click_member(2);
     let edited = tab.deck();
-    assert_eq!(tab.session().step().show, Some(("wal".into(), Some(MachineId(2)))));
+    assert_eq!(tab.session().view_of(false), (View::Wal, Some(MachineId(2))));
 
     tab.reload();
     assert!(tab.state.is_editing());

@@ -122,7 +122,8 @@ pub fn caption_text(words: Words, state: &State, caption: Caption, headline: &st
         Caption::Asks(client, errand, object) => text.client_asks(errand, client, &object),
         Caption::Gets(TERMINAL, reply, pet) => text.you_get(reply, pet),
         Caption::Gets(client, reply, pet) => {
-            let mut names = state.lesson_session().into_iter().flat_map(|it| &it.notes.clients);
+            let mut names =
+                state.lesson_session().into_iter().flat_map(|it| &it.lesson.client_names);
             let name = names.find(|(id, _)| *id == client).map(|(_, name)| name.clone());
             text.client_gets(reply, &name.unwrap_or_else(|| format!("c{client}")), pet)
         }

@@ -115,7 +115,7 @@ fn frame(words: Words, session: &LessonSession, links: Html, sections: Html, end
                     { words.lesson.minutes(lesson.minutes) }{ links }
                 </p>
                 <h1>{ lesson.title.clone() }</h1>
-                { for session.notes.intro.iter().map(|it| html! { <p class="introduction">{ still(it) }</p> }) }
+                { for session.lesson.intro.iter().map(|it| html! { <p class="introduction">{ still(it) }</p> }) }
             </header>
             <div class="sections">{ sections }</div>
             <footer>{ end }</footer>
@@ -135,17 +135,17 @@ fn to_paper(words: Words, session: &LessonSession) -> Html {
 }
 
 /// What you've learned, and the release. It comes last, because it gives the answers away.
-fn summary(words: Words, LessonSession { lesson, notes, .. }: &LessonSession) -> Html {
+fn summary(words: Words, LessonSession { lesson, .. }: &LessonSession) -> Html {
     let text = &words.lesson;
     html! {
         <>
-            if !notes.learned.is_empty() {
+            if !lesson.learned.is_empty() {
                 <section class="learned" aria-label={text.learned}>
                     <h2>{ text.learned }</h2>
-                    <ul>{ for notes.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
+                    <ul>{ for lesson.learned.iter().map(|it| html! { <li>{ still(it) }</li> }) }</ul>
                 </section>
             }
-            <p class="runs">{ text.runs(lesson.cluster.release.version) }{ " " }{ still(&notes.newest_release) }</p>
+            <p class="runs">{ text.runs(lesson.cluster.release.version) }{ " " }{ still(&lesson.newest_release) }</p>
         </>
     }
 }

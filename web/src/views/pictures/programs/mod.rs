@@ -69,10 +69,10 @@ impl ProgramsPicture {
     ) -> ProgramsPicture {
         let stage = Rect::from_size(width, height).expand(-1);
         let (mode, timeline) = (state.mode(), state.lab.timeline());
-        let (notes, omitted) = (mode.notes, Omitted::on_stage(state));
+        let (lesson, omitted) = (mode.file, Omitted::on_stage(state));
         let key = state.ui.options.choice.key.as_ref();
         let mut plan = |capacity| {
-            let view = ProgramsView::new(&state.lab, history, notes, key, omitted, capacity);
+            let view = ProgramsView::new(&state.lab, history, lesson, key, omitted, capacity);
             (Layout::new(theme, stage, &view), view)
         };
         let capacity = layout::capacity(theme, stage, omitted);

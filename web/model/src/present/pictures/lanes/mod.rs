@@ -99,7 +99,7 @@ pub enum Wait {
 impl<'a> LanesView<'a> {
     /// Returns the lanes as the open lesson draws them, if there's one.
     pub fn on_stage(state: &'a State) -> LanesView<'a> {
-        let clients = state.guide.director().map_or(&[][..], |it| &it.notes.clients);
+        let clients = state.guide.director().map_or(&[][..], |it| &it.lesson.client_names);
         let names = ShortNames::default().with_clients(clients);
         LanesView { names, ..LanesView::new(&state.lab, &state.ui.lanes) }
             .without(Omitted::on_stage(state))

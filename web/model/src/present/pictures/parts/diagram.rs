@@ -1,6 +1,6 @@
 //! The pictures that only lessons have. No menu or link opens them.
 
-use crate::state::lesson::session::LessonSession;
+use engine::lab::lesson::View;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Diagram {
@@ -13,13 +13,13 @@ pub enum Diagram {
 }
 
 impl Diagram {
-    /// Returns `None` if the step's first picture, or its result, has another view.
-    pub fn of_picture(session: &LessonSession, is_result: bool) -> Option<Diagram> {
-        let own = session.pictures()[usize::from(is_result)].view.as_ref();
-        match own.or(session.step().show.as_ref())?.0.as_str() {
-            "roles" => Some(Diagram::Roles),
-            "members" => Some(Diagram::Members),
-            "modules" => Some(Diagram::Modules),
+    /// Returns `None` for any other view.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "a view is no diagram unless it's listed")]
+    pub(super) fn of_view(view: View) -> Option<Diagram> {
+        match view {
+            View::Roles => Some(Diagram::Roles),
+            View::Members => Some(Diagram::Members),
+            View::Modules => Some(Diagram::Modules),
             _ => None,
         }
     }

@@ -4,7 +4,7 @@ use super::{Diagram, LoneStore, staging::CardId};
 use crate::state::{State, lab::steps::StepKind, lesson::session::LessonSession};
 use engine::{
     base::{ClientId, MachineId, Term},
-    lab::lesson::notes::{Cast, PicturePart},
+    lab::lesson::{Figure, PicturePart, View},
 };
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -44,7 +44,7 @@ impl Omitted {
     pub fn on_stage(state: &State) -> Omitted {
         let Some(session) = state.guide.director() else { return Omitted::default() };
         if state.ui.is_chosen {
-            return Omitted { first_term: session.notes.first_colored_term, ..Omitted::default() };
+            return Omitted { first_term: session.lesson.first_colored_term, ..Omitted::default() };
         }
 
         let mut omitted = Omitted::of_picture(session, session.is_after());
@@ -53,35 +53,33 @@ impl Omitted {
         omitted
     }
 
-    /// Returns what a step's first picture leaves out, or its result. A result without a list of its own keeps the first one's.
+    /// Returns what a step's first picture leaves out, or its result.
     pub fn of_picture(session: &LessonSession, is_result: bool) -> Omitted {
-        let [first, result] = session.pictures();
-        let has_own_list = is_result && !result.without.is_empty();
-        let listed = Omitted::new(if has_own_list { &result.without } else { &first.without });
-        // in a list for a member's inside, these two mean a card and a close-up's sheets
-        let views = session.views().map(|view| view.level.is_overview());
-        let is_for_members = views[usize::from(has_own_list)];
-
-        let Cast { members, clients, .. } = session.cast(is_result);
+        let Figure { cast, without, .. } = session.figure_of(is_result);
+        let (view, _) = session.view_of(is_result);
         Omitted {
-            log: listed.log && is_for_members,
-            details: listed.details && is_for_members == views[usize::from(is_result)],
-            lone_store: LoneStore::of_picture(session, is_result),
-            diagram: Diagram::of_picture(session, is_result),
-            first_term: session.notes.first_colored_term,
-            members: members.map(|list| list.iter().fold(0, |bits, id| bits | bit(id.0))),
-            clients: clients.map(|list| list.iter().fold(0, |bits, id| bits | bit(*id))),
-            ..listed
+            lone_store: (view == View::Store).then(|| LoneStore::new(cast)),
+            diagram: Diagram::of_view(view),
+            first_term: session.lesson.first_colored_term,
+            members: cast
+                .members
+                .as_ref()
+                .map(|list| list.iter().fold(0, |bits, id| bits | bit(id.0))),
+            clients: cast
+                .clients
+                .as_ref()
+                .map(|list| list.iter().fold(0, |bits, id| bits | bit(*id))),
+            ..Omitted::new(without)
         }
     }
 
     /// Returns the only keys that the open step draws, if it lists them.
     pub fn keys_on_stage(state: &State) -> Option<&[String]> {
         let session = state.guide.director().filter(|_| !state.ui.is_chosen)?;
-        session.picture().cast.keys.as_deref().or(session.pictures()[0].cast.keys.as_deref())
+        session.figure().cast.keys.as_deref()
     }
 
-    pub fn new(parts: &[PicturePart]) -> Omitted {
+    fn new(parts: &[PicturePart]) -> Omitted {
         let cards = [
             (PicturePart::Requests, CardId::Requests),
             (PicturePart::Log, CardId::Log),
@@ -96,7 +94,7 @@ impl Omitted {
         let store = parts.contains(&PicturePart::Store);
         Omitted {
             store,
-            log: parts.contains(&PicturePart::Log),
+            log: parts.contains(&PicturePart::MemberLogs),
             housekeeping: parts.contains(&PicturePart::Housekeeping),
             terms: parts.contains(&PicturePart::Terms),
             indexes: parts.contains(&PicturePart::Indexes),

@@ -17,7 +17,7 @@ use chart::BeliefChart;
 use engine::{
     base::Bytes,
     etcd::etcdctl::example::Example,
-    lab::{lesson::notes::Notes, script::TERMINAL},
+    lab::{lesson::Lesson, script::TERMINAL},
     sim::ClientId,
 };
 use history::ClientHistory;
@@ -76,20 +76,20 @@ impl ProgramsView {
     pub fn new(
         lab: &Lab,
         history: &mut ClientHistory,
-        notes: Option<&Notes>,
+        lesson: Option<&Lesson>,
         key: Option<&Bytes>,
         omitted: Omitted,
         capacity: Capacity,
     ) -> ProgramsView {
         history.update(lab.timeline());
         let beliefs = Belief::all(lab.timeline().world());
-        let names = notes.map_or(&[][..], |notes| &notes.clients);
+        let names = lesson.map_or(&[][..], |lesson| &lesson.client_names);
         let mut programs = programs(lab, history, &beliefs, names);
         // a list that names none of them doesn't count
         if programs.iter().any(|it| omitted.shows_client(it.id.client)) {
             programs.retain(|it| omitted.shows_client(it.id.client));
         }
-        let (cards, hidden) = deal(programs, notes, capacity);
+        let (cards, hidden) = deal(programs, lesson, capacity);
 
         let shown = || cards.iter().flat_map(|card| &card.programs);
         let of_beliefs = shown().filter_map(|it| it.belief.as_ref()).flat_map(|belief| {
@@ -103,7 +103,7 @@ impl ProgramsView {
             etcd: Etcd::new(lab, history, &beliefs, &wanted, capacity),
             chart: BeliefChart::new(lab, history, &Vec::from_iter(shown().map(|it| it.id)))
                 .filter(|_| !omitted.details),
-            band: notes.and_then(|notes| notes.band.clone()),
+            band: lesson.and_then(|lesson| lesson.band.clone()),
             cards,
             hidden,
             omitted,
@@ -143,11 +143,11 @@ fn programs(
 /// Puts the programs on cards, and returns those that are left over too.
 fn deal(
     programs: Vec<ProgramView>,
-    notes: Option<&Notes>,
+    lesson: Option<&Lesson>,
     capacity: Capacity,
 ) -> (Vec<Card>, Vec<ProgramView>) {
-    let names = notes.map_or(&[][..], |notes| &notes.clients);
-    let has_band = notes.is_some_and(|notes| notes.band.is_some());
+    let names = lesson.map_or(&[][..], |lesson| &lesson.client_names);
+    let has_band = lesson.is_some_and(|lesson| lesson.band.is_some());
 
     let mut cards: Vec<Card> = Vec::new();
     let mut hidden = Vec::new();

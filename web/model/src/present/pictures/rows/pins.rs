@@ -69,7 +69,7 @@ impl Pins {
     pub fn outshine(&self, session: &LessonSession, request: &Request) -> bool {
         let is_other_entry = request.index.is_some_and(|it| !self.indexes.contains(&(it as i64)));
         let is_answer_lit = session.proven().is_some()
-            || session.picture().lights.iter().any(|(_, light)| light == "OK");
+            || session.figure().lights.iter().any(|(_, light)| light == "OK");
         request.given_answer() == Some(&Answer::Ok)
             && is_other_entry
             && !self.indexes.is_empty()
@@ -93,7 +93,7 @@ impl Pins {
             }
         }
 
-        for (at, light) in &session.picture().lights {
+        for (at, light) in &session.figure().lights {
             if is_ring && members.iter().any(|member| member.view.id.to_string() == *light) {
                 continue;
             }

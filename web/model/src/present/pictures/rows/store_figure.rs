@@ -58,7 +58,7 @@ impl StoreFigure {
     pub fn read(source: &Source, room: usize, disks: &mut Disks) -> (Rows, StoreFigure) {
         let (timeline, session) = (source.timeline, source.lesson);
         let start = session.and_then(|it| it.answers.began).unwrap_or(0);
-        let cast = session.map(|it| it.cast(it.is_after())).unwrap_or_default();
+        let cast = session.map(|it| it.figure().cast.clone()).unwrap_or_default();
         let acts = &timeline.acts()[timeline.acts().partition_point(|act| act.moment <= start)..];
         let acts = &acts[acts.len().saturating_sub(SEARCHED_ACTS)..];
 

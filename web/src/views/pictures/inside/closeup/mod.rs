@@ -3,8 +3,8 @@
 //!
 //! # Adding a close-up
 //!
-//! 1. Name it in `web/model/src/state/ui/level.rs`, and for lessons in `MORE_VIEWS` of
-//!    `engine/src/lab/lesson/read.rs`.
+//! 1. Name it in `web/model/src/state/ui/level.rs`, and for lessons in `View` of
+//!    `engine/src/lab/lesson/view.rs`.
 //! 2. Write its one-line answer and its picture in its part's module in `views/pictures/inside/`.
 //! 3. Add its buttons to `web/model/src/present/pictures/closeup/offers.rs`, and its tests to
 //!    `web/tests/closeups/`.

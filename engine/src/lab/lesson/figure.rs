@@ -1,148 +1,34 @@
-//! What a lesson's file has beside its [`Lesson`]: its kind, the summary, the directions for its
-//! pictures, its knobs and side figures, and the conditions of its checkmarks. None of it changes
-//! the cluster that a later step begins with. `static/teachers/en.md` describes each line.
+//! A figure: what a step draws, as one plain value.
+//!
+//! A file describes it with `show:`, the `picture` lines and a [knob](super::knob), which
+//! `static/teachers/en.md` explains. What one figure takes over from another is filled in when the
+//! file is read, so a [`Figure`] is complete. None of it changes the cluster of a later step.
 
 use super::{
-    Lesson, Paragraph, Step,
+    View,
     knob::Knob,
-    read::{clause, parts, shown, story_step},
+    read::{clause, parts, story_step},
 };
 use crate::{
-    base::{ClientId, MachineId, Term, collections::small::SmallMap},
+    base::{ClientId, MachineId},
     etcd::etcdctl::{Wrong, node},
-    lab::script::{Clause, clause::condition::Condition, syntax::value::client},
+    lab::script::{Clause, syntax::value::client},
     sim::Peer,
 };
 
-/// The notes of one lesson.
+/// What to draw, and how it plays.
 #[derive(Clone, Default, PartialEq, Debug)]
-#[non_exhaustive]
-pub struct Notes {
-    pub kind: LessonKind,
-    /// An example shows its own headings while it plays, and no others. Its head says `narrated: yes`.
-    pub is_narrated: bool,
-    /// The paragraphs between the title and the first step.
-    pub intro: Vec<Paragraph>,
-    /// What the reader should remember.
-    pub learned: Vec<Paragraph>,
-    /// Where the newest release of etcd differs from the lesson's.
-    pub newest_release: Paragraph,
-    /// The names of its clients, in the order of their cards in the picture of programs.
-    pub clients: Vec<(ClientId, String)>,
-    /// The name of a band that their requests pass there, and a note on it.
-    pub band: Option<(String, String)>,
-    /// The term that gets the first colour. Earlier terms share it.
-    pub first_colored_term: Option<Term>,
-    /// For each step, its first picture, and the one of its bet's result or its task's solution.
-    pub pictures: Vec<[Picture; 2]>,
-    /// The `tick if:` lines, by the index of their step.
-    pub(super) conditions: SmallMap<usize, Vec<Condition>>,
-    pub(super) knobs: SmallMap<usize, Knob>,
-    pub(super) sides: SmallMap<usize, Vec<SideFigure>>,
-}
-
-impl Notes {
-    /// Returns what narrows the ticks of a step's goal.
-    pub fn conditions(&self, step: usize) -> &[Condition] {
-        self.conditions.get(&step).map_or(&[], Vec::as_slice)
-    }
-
-    /// Returns the knob of a step's own figure.
-    pub fn knob(&self, step: usize) -> Option<&Knob> {
-        self.knobs.get(&step)
-    }
-
-    /// Returns the figures that follow a step's own.
-    pub fn side_figures(&self, step: usize) -> &[SideFigure] {
-        self.sides.get(&step).map_or(&[], Vec::as_slice)
-    }
-
-    /// Returns the paragraphs that a step has here: those of its side figures and knobs.
-    pub fn paragraphs(&self, step: usize) -> impl Iterator<Item = &Paragraph> {
-        let sides = self.side_figures(step);
-        let knobs = self.knob(step).into_iter().chain(sides.iter().flat_map(|side| &side.knob));
-        let sentences = knobs.flat_map(|knob| &knob.positions).flat_map(|it| &it.sentence);
-        sides.iter().flat_map(|side| side.step.paragraphs()).chain(sentences.map(|it| &it.text))
-    }
-}
-
-/// One more figure in a step's section. It's written like a step, but later steps and figures ignore its commands.
-#[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
-pub struct SideFigure {
-    pub start: SideStart,
-    /// Its title is its heading, and may be empty.
-    pub step: Step,
-    pub pictures: [Picture; 2],
-    pub conditions: Vec<Condition>,
+pub struct Figure {
+    pub view: View,
+    /// The member that the view is about. Without one, the page chooses.
+    pub member: Option<MachineId>,
+    /// The only members, clients and keys that it draws.
+    pub cast: Cast,
+    /// What it leaves out, because the text hasn't introduced it.
+    pub without: Vec<PicturePart>,
+    /// A slider that runs it again with another value.
     pub knob: Option<Knob>,
-}
 
-/// The cluster that a side figure begins with.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum SideStart {
-    BeforeStep,
-    /// The step's question has its result, and its task is solved.
-    #[default]
-    AfterStep,
-}
-
-impl SideStart {
-    pub(super) fn parse(text: &str) -> Result<SideStart, Wrong> {
-        match text {
-            "before this step" => Ok(SideStart::BeforeStep),
-            "after this step" => Ok(SideStart::AfterStep),
-            _ => Err((
-                text!("this doesn't say where the figure begins"),
-                text!("write side figure: after this step, or before this step"),
-            )),
-        }
-    }
-
-    /// Returns the steps that have been played when a figure of this step begins.
-    pub fn earlier_steps(self, lesson: &Lesson, step: usize) -> &[Step] {
-        let first = if lesson.apart { step } else { 0 };
-        &lesson.steps[first..step + usize::from(self == SideStart::AfterStep)]
-    }
-}
-
-/// What a file is for, as `kind:` in its head says.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum LessonKind {
-    /// You read, guess and try.
-    #[default]
-    Lesson,
-    /// It plays by itself, and then its cluster is yours. With `apart: yes`, each step is one.
-    Example,
-    /// Its steps are slides, which a teacher talks about.
-    Lecture,
-    /// Readers look up one step.
-    Reference,
-    /// Its steps only refer to other files.
-    List,
-}
-
-impl LessonKind {
-    /// Earlier releases ignored this line, so any other word still means a lesson.
-    pub(super) fn parse(word: &str) -> LessonKind {
-        match word {
-            "example" => LessonKind::Example,
-            "lecture" => LessonKind::Lecture,
-            "reference" => LessonKind::Reference,
-            "list" => LessonKind::List,
-            _ => LessonKind::Lesson,
-        }
-    }
-}
-
-/// The directions for one picture.
-#[derive(Clone, Default, PartialEq, Debug)]
-#[non_exhaustive]
-pub struct Picture {
-    /// It replaces the step's `show:`.
-    pub view: Option<(String, Option<MachineId>)>,
     /// The key in front, and the revision at which the key index reads it.
     pub key: Option<String>,
     pub revision: Option<i64>,
@@ -160,17 +46,10 @@ pub struct Picture {
     pub playback: Option<Playback>,
     /// It only plays once the reader presses a button with this label.
     pub button: Option<String>,
-    /// What the picture leaves out, because the text hasn't introduced it.
-    pub without: Vec<PicturePart>,
-    /// The only members, clients and keys that it draws.
-    pub cast: Cast,
-    /// With `picture: here`, how many of the step's paragraphs stand above the figure. Only a step's first picture has it.
-    pub paragraphs_above: Option<usize>,
 }
 
 /// Who and what is in a picture. Where a list is `None`, the picture decides.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Cast {
     pub members: Option<Vec<MachineId>>,
     pub clients: Option<Vec<ClientId>>,
@@ -179,12 +58,12 @@ pub struct Cast {
 
 /// Something that a picture can leave out: a kind of number, a card inside a member, or details.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum PicturePart {
     Terms,
     Indexes,
     Revisions,
     Requests,
+    /// The log's card inside a member.
     Log,
     Wal,
     Watchers,
@@ -194,6 +73,8 @@ pub enum PicturePart {
     Database,
     /// The small sheets below a close-up, and the bytes of the WAL.
     Details,
+    /// The members' logs, in the ring and in the rows. A file calls these `log` too.
+    MemberLogs,
     /// The members' stores, in the ring and in the rows.
     Store,
     /// The entries that change no key and begin no term, such as a new member's.
@@ -229,7 +110,6 @@ impl PicturePart {
 
 /// How much of a step's commands plays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Playback {
     All,
     /// Earlier actions only set the scene, and a wait at the start is skipped.
@@ -238,11 +118,10 @@ pub enum Playback {
     StepByStep,
 }
 
-impl Picture {
-    /// Reads a direction, and returns false for any other line.
+impl Figure {
+    /// Reads a `picture` line other than the view's, and returns false for any other line.
     pub(super) fn read(&mut self, line: &str) -> Result<bool, Wrong> {
         match line.strip_prefix("picture ").and_then(|line| line.split_once(": ")) {
-            Some(("view", rest)) => self.view = Some(shown(rest)?),
             Some(("key", rest)) => {
                 let past = rest.rsplit_once(" at ");
                 let past = past.and_then(|(key, revision)| Some((key, revision.parse().ok()?)));
@@ -285,6 +164,16 @@ impl Picture {
             _ => return Ok(false),
         }
         Ok(true)
+    }
+}
+
+impl Cast {
+    /// Takes the lists that it doesn't have from another cast.
+    pub(super) fn inherit(&mut self, other: &Cast) {
+        let Cast { members, clients, keys } = other.clone();
+        self.members = self.members.take().or(members);
+        self.clients = self.clients.take().or(clients);
+        self.keys = self.keys.take().or(keys);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Compares a live database with plain maps. Whatever is written or deleted, the file is valid after each transaction, and every
 //! page of it is accounted for.
 
-use super::{Db, FULL, File, PageKind, PageView, Rows, Tx, Written, read};
+use super::{Db, FULL, File, PageKind, PageView, Tx, Written, read, read::Rows};
 use crate::base::Bytes;
 use proptest::prelude::*;
 use std::collections::BTreeMap;

@@ -1,6 +1,6 @@
 //! Whatever is written can be read again, damaged files are refused, and nothing panics.
 
-use super::{Error, File, Rows, error::MetaError, read, write};
+use super::{Error, File, error::MetaError, read, read::Rows, write};
 use crate::base::{Bytes, hash::sum::fnv1a};
 use proptest::prelude::*;
 use std::collections::BTreeMap;

@@ -389,7 +389,7 @@ mod tests {
 
     #[test]
     fn the_changes_since_a_clone_are_found_without_reading_the_whole_tree() {
-        let mut tree = CowTree::<u32, u32, 4>::new();
+        let mut tree = CowTree::<u32, u32, 4>::default();
         let mut read = 0;
         for round in 0..6000 {
             let (before, key) = (tree.clone(), round * 7919 % 2000);

@@ -47,6 +47,7 @@ pub mod types;
 pub mod url;
 pub mod verdict;
 
+pub use collections::cow_set::CowSet;
 pub use collections::cow_tree::CowTree;
 pub use collections::shared_vec::SharedVec;
 pub use collections::small::{SmallMap, SmallSet};

@@ -5,7 +5,7 @@ use super::{Trace, primary::Primary};
 use crate::base::stable_sort::Order;
 use crate::{
     base::{
-        Bytes, CowTree, Sink, SmallSet, Time,
+        Bytes, CowSet, CowTree, Sink, Time,
         encoding::wire::{Fields, Value, put_uint_nonzero},
     },
     etcd::backend::{Backend, Bucket},
@@ -24,7 +24,7 @@ pub struct Lease {
     /// The seconds that were left at the last checkpoint, or 0 if there was none.
     pub remaining_ttl: i64,
     /// The keys that are attached to the lease.
-    pub keys: SmallSet<Bytes>,
+    pub keys: CowSet<Bytes>,
     /// When the lease expires, by the primary's clock. `None` on other members.
     pub expiry: Option<Time>,
     /// When this member learned of the lease, by its own clock.
@@ -124,7 +124,7 @@ impl Lessor {
         }
         // A shorter lease could run out during one election, when nobody can renew it.
         let ttl = requested_ttl.max(self.config.min_ttl);
-        let keys = SmallSet::new();
+        let keys = CowSet::default();
         let lease =
             Lease { id, ttl, remaining_ttl: 0, keys, expiry: None, granted: clock, due: None };
         lease.persist(backend);
@@ -263,7 +263,7 @@ impl Lease {
             }
         }
         let [id, ttl, remaining_ttl] = numbers;
-        let (keys, granted) = (SmallSet::new(), Time(0));
+        let (keys, granted) = (CowSet::default(), Time(0));
         Some(Lease { id, ttl, remaining_ttl, keys, expiry: None, granted, due: None })
     }
 }
@@ -321,6 +321,21 @@ mod tests {
         lessor.detach(&"b".into());
         assert_eq!(keys(&lessor), [0, 0]);
         assert_eq!(lessor.keys_to_revoke(3), Err(Error::NotFound));
+    }
+
+    #[test]
+    fn a_copy_of_a_lessor_keeps_the_keys_that_it_had() {
+        let mut lessor = Lessor::new(CONFIG);
+        lessor
+            .grant(&mut Backend::default(), (1, 10), Time(0), &mut Sink::off())
+            .expect("it is new");
+        let key = |n: u32| Bytes::from(n.to_be_bytes());
+        // a prime visits every key once
+        (0..1_000).for_each(|n| lessor.attach(&key(n * 7_919 % 1_000), 1));
+        let copy = lessor.clone();
+        (500..1_000).for_each(|n| lessor.detach(&key(n)));
+        assert_eq!(copy.keys_to_revoke(1), Ok((0..1_000).map(key).collect()));
+        assert_eq!(lessor.keys_to_revoke(1), Ok((0..500).map(key).collect()));
     }
 
     #[test]

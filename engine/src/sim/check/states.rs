@@ -120,7 +120,7 @@ pub fn fingerprint(server: &EtcdServer) -> u64 {
     let store = server.store();
     let leases = server.lessor().leases().into_iter();
     let mut leases: Vec<_> = leases.map(|lease| (lease.id, lease.ttl, &lease.keys)).collect();
-    leases.order();
+    leases.order_by_key(|(id, ..)| *id);
     let rows = store.hash_of_rows(store.revision()).hash;
     Digest::fingerprint(&(store.revision(), store.compact_revision(), rows, leases))
 }

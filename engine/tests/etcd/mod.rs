@@ -11,6 +11,7 @@ mod limits;
 mod ranges;
 mod reads;
 mod room;
+mod sessions;
 mod snapshot_files;
 mod snapshots;
 mod timers;

@@ -99,12 +99,9 @@ impl Campaign {
     pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => [renewals, self.stand()].concat(),
-            Event::Done if matches!(self.stage, CampaignStage::Leads) => {
-                out.fail(EXIT_ERROR, "elect: session expired")
-            }
+            Event::Done(_) if self.stage == CampaignStage::Leads => out.fail(EXIT_ERROR, EXPIRED),
             Event::Failed(error) => out.fail(EXIT_ERROR, &error),
-            Event::Done => Vec::new(),
-            Event::Kept(effects) => effects,
+            Event::Done(effects) | Event::Kept(effects) => effects,
             Event::Other => self.react(event, out),
         }
     }
@@ -146,7 +143,7 @@ impl Campaign {
             (CampaignStage::Shows, ProgramEvent::Answer(Tag::Step, Ok(response))) => {
                 self.stage = CampaignStage::Leads;
                 out.print(response);
-                Vec::new()
+                if self.session.is_done { out.fail(EXIT_ERROR, EXPIRED) } else { Vec::new() }
             }
             (CampaignStage::Resigns { code }, ProgramEvent::Answer(Tag::Step, _)) => out.end(code),
             (_, ProgramEvent::Answer(Tag::Step, Err(error))) => out.fail(EXIT_ERROR, error),
@@ -192,8 +189,7 @@ impl Observe {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => [renewals, self.look()].concat(),
             Event::Failed(error) => out.fail(EXIT_ERROR, &error),
-            Event::Done => Vec::new(),
-            Event::Kept(effects) => effects,
+            Event::Done(effects) | Event::Kept(effects) => effects,
             Event::Other => self.react(&event, out),
         }
     }
@@ -260,3 +256,5 @@ fn show(kv: &KeyValue, header: &ResponseHeader, out: &mut Out<'_>) {
     let found = RangeResponse { header, kvs, ..RangeResponse::default() };
     out.print(&Response::Range(found));
 }
+
+const EXPIRED: &str = "elect: session expired";

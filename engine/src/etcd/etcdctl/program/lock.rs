@@ -72,12 +72,10 @@ impl Lock {
                 self.mutex = Mutex::new(&self.name, self.session.lease);
                 [renewals, self.mutex.lock()].concat()
             }
-            Event::Done if self.stage == LockStage::Holds => {
-                out.fail(EXIT_ERROR, "session expired")
-            }
+            Event::Done(_) if self.stage == LockStage::Holds => out.fail(EXIT_ERROR, EXPIRED),
             Event::Failed(error) => out.fail(EXIT_ERROR, &error),
-            Event::Done => Vec::new(),
-            Event::Kept(effects) => effects,
+            // only a holder without a command listens for the end of its session
+            Event::Done(effects) | Event::Kept(effects) => effects,
             Event::Other => self.react(event, out),
         }
     }
@@ -111,7 +109,7 @@ impl Lock {
                 }
                 self.stage = LockStage::Holds;
                 out.print(response);
-                Vec::new()
+                if self.session.is_done { out.fail(EXIT_ERROR, EXPIRED) } else { Vec::new() }
             }
             (LockStage::Works, ProgramEvent::Answer(Tag::Step, answer)) => {
                 let code = exec::answered(&self.command, answer.clone(), out);
@@ -155,3 +153,5 @@ impl Lock {
         self.mutex.unlock()
     }
 }
+
+const EXPIRED: &str = "session expired";

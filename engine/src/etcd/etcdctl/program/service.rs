@@ -34,8 +34,8 @@ impl Service {
             Event::Begun(renewals) => [renewals, step(self.put())].concat(),
             Event::Kept(effects) => effects,
             Event::Failed(_) => self.session.restart(),
-            Event::Done if self.leaves => Vec::new(),
-            Event::Done => {
+            Event::Done(effects) if self.leaves => effects,
+            Event::Done(_) => {
                 out.note(text!("{} is gone: its lease has expired", self.key()));
                 self.session.restart()
             }

@@ -20,14 +20,16 @@ pub(super) struct Session {
     pub lease: LeaseId,
     ttl: i64,
     renewals: Renewals,
+    /// The lease is lost, or the client has given it up (`Session.Done`). It's never renewed again.
+    pub is_done: bool,
 }
 
 /// What an event means for the session.
 pub(super) enum Event {
     /// The lease was granted. These actions begin its renewals.
     Begun(Vec<ClientEffect>),
-    /// The lease is lost.
-    Done,
+    /// The lease is lost. These actions end its renewals.
+    Done(Vec<ClientEffect>),
     /// The lease couldn't be granted.
     Failed(String),
     /// The event was only for the session, which wants these actions.
@@ -39,7 +41,7 @@ pub(super) enum Event {
 impl Session {
     /// Creates a session with an existing lease, or with 0 for a new one.
     pub fn new(ttl: i64, lease: LeaseId) -> Session {
-        Session { lease, ttl, renewals: Renewals::default() }
+        Session { lease, ttl, renewals: Renewals::default(), is_done: false }
     }
 
     pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
@@ -67,9 +69,18 @@ impl Session {
             (0, ProgramEvent::Answer(Tag::Step, Err(error))) => Event::Failed(error.clone()),
             // the timer belongs to an earlier session
             (0, ProgramEvent::Woken(Tag::Deadline)) => Event::Kept(Vec::new()),
+            (
+                _,
+                ProgramEvent::Woken(Tag::KeepAlive | Tag::Deadline)
+                | ProgramEvent::Streamed(Tag::KeepAlive, _),
+            ) if self.is_done => Event::Kept(Vec::new()),
             (lease, _) => match self.renewals.handle(lease, event, now) {
                 Renewed::Kept(_, effects) | Renewed::Handled(effects) => Event::Kept(effects),
-                Renewed::Lost => Event::Done,
+                Renewed::Lost => {
+                    self.is_done = true;
+                    // A stream that's opened again begins with a renewal, which would keep the lease alive after all.
+                    Event::Done(vec![ClientEffect::Stop(Tag::KeepAlive)])
+                }
                 Renewed::Other => Event::Other,
             },
         }

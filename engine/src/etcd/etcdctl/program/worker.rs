@@ -111,13 +111,12 @@ impl Worker {
             Event::Begun(renewals) => [renewals, self.lock()].concat(),
             Event::Failed(_) => self.restart(),
             // the answer to the current write shows whether the write succeeded
-            Event::Done if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) => {
-                Vec::new()
+            Event::Done(effects)
+                if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) =>
+            {
+                effects
             }
-            Event::Done => {
-                out.note(text!("my lease has expired, so I've lost my place"));
-                self.restart()
-            }
+            Event::Done(_) => self.lose_place(out),
             Event::Kept(effects) => effects,
             Event::Other => self.react(event, out),
         }
@@ -127,6 +126,11 @@ impl Worker {
         self.stage = WorkerStage::Locks;
         self.mutex = Mutex::new(&self.name, self.session.lease);
         self.mutex.lock()
+    }
+
+    fn lose_place(&mut self, out: &mut Out<'_>) -> Vec<ClientEffect> {
+        out.note(text!("my lease has expired, so I've lost my place"));
+        self.restart()
     }
 
     /// Starts again with a new lease, after a pause.
@@ -146,6 +150,8 @@ impl Worker {
             }
             (WorkerStage::Rests, ProgramEvent::Woken(Tag::Step)) => match self.session.lease {
                 0 => self.session.start(out.now),
+                // the session ended during my last write
+                _ if self.session.is_done => self.lose_place(out),
                 _ => self.lock(),
             },
             (WorkerStage::Locks, _) => match self.mutex.handle(&event) {

@@ -74,7 +74,9 @@ decisions! {
         TimeLeft { leader: Name, ms: u64 } =
             text!("{} tracks its time: it expires in {} ms unless it's renewed.", leader, ms),
         KeptAlive { client: ClientId, member: Name } = text!("c{} keeps renewing it at {}.", client, member),
-        TimeStandsStill = text!("There's no leader, so no lease expires for now."),
+        TimeStandsStill = text!(
+            "There's no leader, so no lease expires for now. But a client gives up its lease after one TTL without a renewal."
+        ),
         Ending { leader: Name } =
             text!("{} has found that it's expired, but the entry that ends it isn't applied yet.", leader),
         Apply { member: Name, index: Index, applied: Index, commit: Index } = match commit < index {

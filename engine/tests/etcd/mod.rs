@@ -3,6 +3,7 @@
 mod corruption;
 mod data_dir;
 mod data_dir_answers;
+mod deletions;
 mod etcdctl_releases;
 mod fixes;
 mod found_disks;

@@ -15,6 +15,8 @@ pub(super) struct Live {
     db: Rc<Db>,
     /// The changes that the file doesn't have yet, in the order in which they were made.
     pub(super) batch: SharedVec<Change>,
+    /// True if one of these changes deletes a row (etcd `pendingDeleteOperations`).
+    pub(super) has_deletion: bool,
 }
 
 /// A row that was written or deleted since the last commit.
@@ -71,6 +73,7 @@ impl Backend {
     pub fn commit(&mut self) -> Option<Written> {
         let live = self.live.as_mut()?;
         let batch = std::mem::take(&mut live.batch);
+        live.has_deletion = false;
         Some(Rc::make_mut(&mut live.db).update(|tx| {
             let mut open = None;
             for Change { bucket, key, value } in batch.iter() {
@@ -123,6 +126,11 @@ impl Backend {
     /// Returns the number of changes since the last commit.
     pub fn pending(&self) -> usize {
         self.live.as_ref().map_or(0, |live| live.batch.len())
+    }
+
+    /// Returns true if a row was deleted since the last commit.
+    pub(crate) fn has_pending_deletion(&self) -> bool {
+        self.live.as_ref().is_some_and(|live| live.has_deletion)
     }
 
     /// Returns the file, if there is one.
@@ -204,7 +212,7 @@ impl Backend {
 
 impl Live {
     fn new(db: Db) -> Live {
-        Live { db: Rc::new(db), batch: SharedVec::new() }
+        Live { db: Rc::new(db), batch: SharedVec::new(), has_deletion: false }
     }
 }
 

@@ -47,6 +47,7 @@ impl Backend {
         let was_there = self.buckets[bucket as usize].remove(key).is_some();
         if let Some(live) = self.live.as_mut().filter(|_| was_there) {
             live.batch.push(Change { bucket, key: key.into(), value: None });
+            live.has_deletion = true;
         }
     }
 

@@ -104,11 +104,9 @@ impl EtcdServer {
         self.watches.notify(cx, &self.applied.store, &events);
         self.answer_waiter(cx, internal, result)?;
         let is_compaction = matches!(request, Request::Compact(_));
-        // a batch that deletes a row, as the end of a lease does, is committed at once (`batch_tx.go`, `Unlock`)
-        let commits = matches!(
-            request,
-            Request::AuthEnable(_) | Request::AuthDisable(_) | Request::LeaseRevoke(_)
-        );
+        // a batch that deletes a row, as the end of a lease does, is committed before the next entry (`batch_tx.go`, `Unlock`)
+        let commits = matches!(request, Request::AuthEnable(_) | Request::AuthDisable(_))
+            || self.applied.store.backend().has_pending_deletion();
         if is_done && (is_compaction || commits) {
             // the transaction includes this entry, so the applied index must already include it
             (self.applied.index, self.applied.term) = (index, term);

@@ -1,5 +1,6 @@
 //! Writing applied changes to the disk, after `server/storage/backend/backend.go`, `run`, and `batch_tx.go`, `commit`: every 100
-//! ms, or every 10 000 changes, the batch becomes one transaction of the database.
+//! ms, or every 10 000 changes, the batch becomes one transaction of the database. A batch that deletes a row doesn't wait: etcd's
+//! read buffer only has puts, so its readers would still find the row in the file.
 //!
 //! Each transaction takes two writes. First come the new pages, which don't overwrite any page in use. Once they're safe, the
 //! meta page that leads to them is written. So one of the two trees is always complete, no matter when the machine crashes. The
@@ -90,13 +91,14 @@ impl Commits {
 }
 
 impl Storage<'_> {
-    /// Commits the batch if it's full, or makes sure that it's committed in time.
+    /// Commits the batch if it's full or deletes a row, or else makes sure that it's committed in time.
     pub(crate) fn watch_batch(&mut self, cx: &mut Cx<'_>) {
-        let pending = self.applied.store.backend().pending();
+        let backend = self.applied.store.backend();
+        let pending = backend.pending();
         if self.defrag.is_under_way() {
             return;
         }
-        if pending >= BATCH_LIMIT {
+        if pending >= BATCH_LIMIT || backend.has_pending_deletion() {
             return self.commit(cx);
         }
         if pending > 0 && self.commits.timer.is_none() && self.commits.writing.is_empty() {

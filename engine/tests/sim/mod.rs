@@ -6,6 +6,7 @@ mod failpoints;
 mod faults;
 mod linearizable;
 mod links;
+mod pauses;
 mod slow_disks;
 mod spans;
 mod steady;

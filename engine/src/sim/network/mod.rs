@@ -135,7 +135,7 @@ impl Network {
         }
     }
 
-    /// Returns the random numbers for a packet's latency after a `reseed`. They don't depend on the moment of that action, so the odds
+    /// Returns a packet's own random numbers, such as its latency after a `reseed`. They don't depend on the moment of that action, so the odds
     /// at two moments differ only by what happened in between, and hardly by chance.
     pub(super) fn luck_of(&self, packet: PacketId) -> Rng {
         Rng::stream(self.seed, "latency", packet)

@@ -5,6 +5,10 @@
 //! arrived, the timers that are overdue, and one tick, because a `time.Ticker` keeps no more. Meanwhile its peers receive
 //! nothing, and they give up their connections after 5 s.
 //!
+//! What has arrived is read in order, except for writes that followers have forwarded. rafthttp passes those to raft in a goroutine
+//! of their own (`peer.go`, `propc`), so the new leader's messages can overtake them. A deposed leader then forwards such a write
+//! again, and it takes effect long after its client got a timeout.
+//!
 //! A client is paused in the same way, with all its programs. A program that holds a lock still believes it has the lock when it
 //! continues.
 //!
@@ -12,7 +16,8 @@
 
 use crate::{
     base::MachineId,
-    sim::{ClientId, Due, Event, World, trace},
+    etcd::raft::MessageType,
+    sim::{Body, ClientId, Due, Event, Peer, World, trace},
 };
 
 impl World {
@@ -27,6 +32,7 @@ impl World {
         let now = self.now;
         let owed = self.machine_mut(member).owed.take().unwrap_or_default();
         self.trace(member, trace::Machine::Resumed { owed: owed.len() as u64 });
+        self.race_proposals(member);
         for due in owed {
             let timer = if let Due::Timer { token, .. } = due { Some(token) } else { None };
             if matches!(due, Due::Tick { .. }) {
@@ -38,6 +44,31 @@ impl World {
             }
         }
         self.accept_sockets(member);
+    }
+
+    /// Decides by chance whether the forwarded writes that waited for a member come after the news of a later term.
+    fn race_proposals(&mut self, member: MachineId) {
+        let Some(term) = self.server_at(member).map(|server| server.term()) else { return };
+        let (mut proposals, mut is_behind) = (Vec::new(), false);
+        for packet in self.queue.packets().take_while(|packet| packet.due <= self.now) {
+            if let Body::Raft(message) = &packet.body
+                && packet.to == Peer::Member(member)
+            {
+                proposals.extend((message.msg_type == MessageType::Prop).then_some(packet.id));
+                is_behind |= message.term > term;
+            }
+        }
+
+        // Within one term, the order makes no difference to a write.
+        let Some(first) = proposals.first() else { return };
+        if !is_behind || !self.network.luck_of(*first).chance(OVERTAKEN_PER_MILLE) {
+            return;
+        }
+        for id in proposals {
+            if let Some(packet) = self.queue.take_packet(id) {
+                self.queue.push(self.now, packet.cause, Due::Packet(Box::new(packet)));
+            }
+        }
     }
 
     /// Resumes a client's programs. What they missed happens now.
@@ -67,3 +98,6 @@ impl World {
         event
     }
 }
+
+/// How often a forwarded write loses that race. With real servers of 3.7.4 on one machine, it did in 16 of 18 runs.
+const OVERTAKEN_PER_MILLE: u32 = 800;

@@ -56,7 +56,7 @@ All other flags are those of the lab's `cluster`:
 
 Unless you say otherwise, the cluster has --version={} {}",
         flags.join(",\n"),
-        Release::NEWEST.short_name(),
+        Release::PREFERRED.version,
         LOCAL.join(" "),
     )
 }
@@ -76,7 +76,7 @@ impl Options {
 
 /// Reads the words of the lab's `cluster`. If a flag comes twice, the later one counts.
 pub fn cluster(args: &[String]) -> Result<Scenario, String> {
-    let version = format!("--version={}", Release::NEWEST.short_name());
+    let version = format!("--version={}", Release::PREFERRED.version);
     let usual = LOCAL.into_iter().chain([version.as_str()]);
     let words: Vec<Vec<u8>> = usual.chain(args.iter().map(String::as_str)).map(Vec::from).collect();
     let three = [vec![b"3".to_vec()], words.clone()].concat();
@@ -122,9 +122,9 @@ mod tests {
     }
 
     #[test]
-    fn the_usual_cluster_is_three_local_members_of_the_newest_release() {
+    fn the_usual_cluster_is_three_local_members_of_the_preferred_release() {
         let Options { scenario, port, page_port, .. } = parse("").expect("nothing is wrong");
-        assert_eq!((scenario.members, scenario.release), (3, Release::NEWEST));
+        assert_eq!((scenario.members, scenario.release), (3, Release::PREFERRED));
         assert_eq!(
             (scenario.timings.latency, port, page_port),
             ((Time(50), Time(100)), 2379, 2378)

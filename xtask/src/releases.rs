@@ -49,7 +49,7 @@ pub fn check() -> Result<()> {
     )
 }
 
-/// Returns the server of the newest release, which is built if it isn't there.
+/// Returns the server of the last release in the list, which is built if it isn't there.
 pub fn newest() -> Result<PathBuf> {
     let [.., version] = VERSIONS;
     let folder = root().join(FOLDER).join(version);

@@ -19,7 +19,7 @@ pub fn run(name: &str, text: &str) -> Outcome {
     if !name.ends_with(".jsonl") {
         return Outcome::OutOfScope("not a recording");
     }
-    let named = Release::ALL.into_iter().find(|release| name.contains(release.version));
+    let named = Release::ALL.iter().copied().find(|release| name.contains(release.version));
     let mut rows: Vec<Row> = text.lines().filter_map(|line| Row::read(line, named)).collect();
     // the recorder adds the program's name to the lines of a file that mostly has none
     if rows.iter().filter(|row| row.line.contains("etcd")).count() * 2 < rows.len() {

@@ -29,7 +29,7 @@ fn a_victim_gets_every_revision_however_far_the_store_has_moved_on() {
 
         let mut responses = Vec::from_iter(std::iter::from_fn(|| watchable.next(stream)));
         watchable.move_victims(store.revision());
-        watchable.sync(&store, Release::NEWEST);
+        watchable.sync(&store, Release::PREFERRED);
         responses.extend(std::iter::from_fn(|| watchable.next(stream)));
 
         let events = responses.iter().flat_map(|response| response.events.iter());

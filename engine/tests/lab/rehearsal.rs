@@ -1,4 +1,4 @@
-//! The rehearsal of an upgrade: its advice leads to the newest release, and its record notices each mistake.
+//! The rehearsal of an upgrade: its advice leads to the last release here, and its record notices each mistake.
 
 use engine::{
     base::{MachineId, Release},
@@ -48,7 +48,7 @@ fn the_advice_leads_to_the_newest_release_without_a_mistake() {
         let mut timeline = begin(setup, "");
         follow(&mut timeline);
         assert!(
-            timeline.world().machines().all(|it| it.serves() && it.release() == Release::NEWEST)
+            timeline.world().machines().all(|it| it.serves() && it.release() == Release::PREFERRED)
         );
         let Record {
             replaced,

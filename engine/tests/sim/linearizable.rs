@@ -166,7 +166,7 @@ fn the_clients_of_a_faulty_cluster_see_a_linearizable_history() {
     let mut count = 0;
     for seed in 0..20 {
         let mut timeline = Timeline::new(Scenario {
-            release: engine::base::Release::NEWEST,
+            release: engine::base::Release::PREFERRED,
             ..Scenario::new(3, seed)
         });
         let mut nemesis = Nemesis::new(seed);

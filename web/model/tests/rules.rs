@@ -1,7 +1,10 @@
 //! Every rule under which the page files a decision has its words, and there are no words without a rule. The compiler checks
 //! that the other languages have the same ones. Every citation is in the table of places that the page reads.
 
-use engine::{base::Release, sim::What};
+use engine::{
+    base::{Release, V3_5_16, V3_5_36, V3_6_17, V3_7_4},
+    sim::What,
+};
 use model::explain::rule::{Source, sources};
 use std::{collections::BTreeSet, fs, path::Path};
 
@@ -68,7 +71,7 @@ fn the_table_of_places_has_every_citation_and_no_other() {
     let mut names = BTreeSet::new();
     for (name, all) in cited(RULES).chain(cited(STEPS)) {
         assert!(names.insert(name), "{name} has two lines");
-        let found = Release::ALL.map(|release| sources(name, release));
+        let found = Vec::from_iter(Release::ALL.iter().map(|release| sources(name, release)));
         for cite in all.split(" | ") {
             let is_there = found.iter().flatten().any(|source| citation(source) == cite);
             assert!(is_there, "{name} = {cite}: run `cargo xtask sources`");
@@ -87,7 +90,7 @@ fn the_table_of_places_has_every_citation_and_no_other() {
 fn every_step_has_one_link_in_every_release() {
     assert!(cited(STEPS).count() > 50);
     for (name, _) in cited(STEPS) {
-        for release in Release::ALL {
+        for &release in Release::ALL {
             let found = sources(name, release);
             let [source] = found[..] else { panic!("{name} in {release}: {found:?}") };
             let url = source.url().expect("a link");
@@ -100,7 +103,7 @@ fn every_step_has_one_link_in_every_release() {
 #[test]
 fn every_refusal_has_a_source_in_every_release() {
     for name in include_str!("../src/explain/server/refusal.rs").split('"').skip(1).step_by(2) {
-        for release in Release::ALL {
+        for &release in Release::ALL {
             assert!(!sources(name, release).is_empty(), "{name} in {release}");
         }
     }
@@ -110,7 +113,7 @@ fn every_refusal_has_a_source_in_every_release() {
 fn a_link_follows_its_function_through_the_releases() {
     let links = |name| {
         let url = |release| sources(name, release).first().and_then(Source::url);
-        Release::ALL.map(|release| {
+        [&V3_5_16, &V3_5_36, &V3_6_17, &V3_7_4].map(|release| {
             url(release).unwrap_or_default().replace("https://github.com/etcd-io/", "")
         })
     };
@@ -142,6 +145,6 @@ fn a_link_follows_its_function_through_the_releases() {
         ]
     );
     assert_eq!(links("ZombieRemoved").map(|link| link.is_empty()), [true, false, true, true]);
-    let paper = sources("BecameLeader", Release::NEWEST)[1];
+    let paper = sources("BecameLeader", Release::PREFERRED)[1];
     assert_eq!((paper.to_string(), paper.url()), ("Raft paper §5.2".into(), None));
 }

@@ -219,7 +219,7 @@ fn why() -> WhyView {
                     .into(),
                 fields: Vec::new(),
             }],
-            cites: sources("VoteRejected", engine::base::Release::NEWEST),
+            cites: sources("VoteRejected", engine::base::Release::PREFERRED),
         }],
         causes: vec![
             cause(1201, 6_402_001, received(MessageType::PreVoteResp, 1, 2), 0),

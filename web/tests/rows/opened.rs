@@ -117,7 +117,7 @@ fn every_story_of_the_menu_plays_in_every_release() {
     let chinese = Words::chinese();
     let mut found = Vec::new();
     let mut seen = Vec::new();
-    for (release, seed) in Release::ALL.into_iter().zip(1..) {
+    for (release, seed) in Release::ALL.iter().copied().zip(1..) {
         for (index, story_id) in StoryId::ALL.into_iter().enumerate() {
             let lab = lab(Scenario { release, ..Scenario::new(5, seed) });
             let words = if seed % 2 == 0 { chinese } else { Words::EN };
@@ -310,7 +310,7 @@ fn every_step_has_a_rule_and_a_place_in_each_release() {
             !Words::EN.rule(model::explain::rule::Rule::Of(staging.rule)).rule.is_empty(),
             "{kind:?}"
         );
-        for release in Release::ALL {
+        for &release in Release::ALL {
             let sources = model::explain::rule::sources(staging.source, release);
             assert!(
                 sources.len() == 1 && sources[0].url().is_some(),

@@ -17,7 +17,7 @@ differences! {
     checks_sort_options: since V3_6_17;
     /// Every request needs a token, and transactions and watches are checked in full (3.5.28).
     guards_all_requests: since V3_5_36;
-        /// A token may follow the word `Bearer`.
+    /// A token may follow the word `Bearer`.
     takes_bearer_tokens: since V3_5_36;
     /// `AuthStatus` answers without a token.
     has_open_auth_status: since V3_7_4;
@@ -43,11 +43,6 @@ differences! {
     shows_root_permission: since V3_6_17;
     /// `/metrics` has `etcd_network_known_peers`.
     counts_known_peers: since V3_6_17;
-}
-
-impl super::Release {
     /// The JSON gateway is grpc-gateway 1, which words its errors in another way. Our 3.5.16 is Debian's build, which has version 2.
-    pub fn has_old_gateway(&self) -> bool {
-        *self == super::V3_5_36
-    }
+    has_old_gateway: since V3_5_36, before V3_6_17;
 }

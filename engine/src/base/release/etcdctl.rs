@@ -45,13 +45,8 @@ differences! {
     draws_boxes: since V3_7_4;
     /// Messages come from Google's protobuf library, which prints them in another way and has no trouble with a missing header.
     prints_new_messages: since V3_7_4;
-}
-
-impl super::Release {
-    /// Returns true if `txn` can compare leases. The releases before and after 3.6 crash.
-    pub fn compares_leases(&self) -> bool {
-        *self == super::V3_6_17
-    }
+    /// `txn` can compare leases. The releases before and after 3.6 crash.
+    compares_leases: since V3_6_17, before V3_7_4;
 }
 
 impl Default for &'static super::Release {

@@ -7,7 +7,11 @@
 //! # Adding a difference between releases
 //!
 //! Add a line such as `has_v2_store: before V3_7_4` to a `differences!` table in this folder. Where
-//! the behaviour is, call that method on the member's or the client's `release`.
+//! the behaviour is, call that method on the member's or the client's `release`. Never compare with
+//! one exact release, because the next patch would then behave like another version.
+//!
+//! A fix that came with a patch of several versions names each of them, as in
+//! `since V3_5_36 | V3_6_17`. A difference that has ended again is `since V3_6_17, before V3_7_4`.
 //!
 //! Three lists have files of their own: the server's flags in `sim/process/flag_names.rs`,
 //! etcdctl's commands and flags in `etcd/etcdctl/commands/changes.rs`, and the source files of log
@@ -22,11 +26,11 @@
 //!    command lines as `engine/recorder/README.md` says. Put the results into
 //!    `engine/tests/recorded/versions/`, named like those of 3.7.4, and list them in
 //!    `engine/tests/recorded/files.txt`.
-//! 2. **Declare it** here: a static, its place in `Release::ALL`, and `Release::NEWEST` if the page
-//!    should open with it. Export it from `base/mod.rs`. It now behaves like the release before it,
-//!    except where the code compares with one release: check `has_old_gateway`, `compares_leases`,
-//!    and the feature gates in `sim/process/flags.rs`. A longer `Release::ALL` breaks the released
-//!    API: see `CONTRIBUTING.md`.
+//! 2. **Declare it** here: a static, its place in `Release::ALL`, and `Release::PREFERRED` if the
+//!    page should open with it. Export it from `base/mod.rs`. A patch now behaves like the previous
+//!    patch of its minor version. The first release of a minor version behaves like the last one
+//!    before it. It also goes into `SHORT_NAMES`, and needs a column in the tables of log lines:
+//!    see `Release::column`.
 //! 3. **Replay the recordings.** Add its folder to `SUITES` in `engine/tests/conformance/main.rs`,
 //!    and run `cargo test --test conformance`. Each failure is a difference. Read etcd's changelog
 //!    and the diff of its source too, because recordings don't show what happens on disk or after a
@@ -42,21 +46,24 @@
 //!    and `lab/script/syntax/scenario.rs` has the completions of `--version`. If the release fixes
 //!    a fault that you can show here, add it to `docs/fixes.md`. Finish with `cargo xtask test`.
 //!
-//! A version such as `3.7` stands for its newest patch. Links and saved runs use that short name
-//! too, so a new patch changes the release in which they open. If that changes a result, the page
-//! tells the visitor, and the tests of released links and lessons tell you.
+//! Runs are saved with a release's full number. A short name such as `3.7` never changes its
+//! meaning, because older runs and lessons have it.
 
-/// Declares differences. One that's there `since` a release is in all later ones too, and one `before` a release is in all earlier ones.
+/// Declares differences. Each is there `since` some releases, `before` some, or between the two: see `Release::is_since`.
 macro_rules! differences {
-    (@is $own:ident since $release:ident) => { $own >= &super::$release };
-    (@is $own:ident before $release:ident) => { $own < &super::$release };
-    ($( $(#[$doc:meta])* $name:ident: $when:ident $release:ident; )*) => {
+    (@is $own:ident since $($release:ident)+) => { $own.is_since(&[$(&super::$release),+]) };
+    (@is $own:ident before $($release:ident)+) => { !differences!(@is $own since $($release)+) };
+    ($( $(#[$doc:meta])* $name:ident: $($when:ident $($release:ident)|+),+; )*) => {
         impl super::Release { $(
             $(#[$doc])*
             pub fn $name(&self) -> bool {
-                differences!(@is self $when $release)
+                $(differences!(@is self $when $($release)+))&&+
             }
         )* }
+
+        #[cfg(test)]
+        pub(super) const DIFFERENCES: &[super::tests::Difference] =
+            &[$((stringify!($name), super::Release::$name)),*];
     };
 }
 
@@ -85,33 +92,61 @@ pub static V3_6_17: Release = Release::new(6, 17, "3.6.17");
 /// What `3.7` stands for.
 pub static V3_7_4: Release = Release::new(7, 4, "3.7.4");
 
+/// The releases that a name such as `3.6` stands for. A later patch never takes their place.
+const SHORT_NAMES: &[&Release] = &[&V3_5_36, &V3_6_17, &V3_7_4];
+
+/// The releases whose log lines were recorded, in the order of their columns in the tables.
+const COLUMNS: &[&Release] = &[&V3_5_16, &V3_5_36, &V3_6_17, &V3_7_4];
+
 impl Release {
     /// All releases, the oldest first.
-    pub const ALL: [&'static Release; 4] = [&V3_5_16, &V3_5_36, &V3_6_17, &V3_7_4];
+    pub const ALL: &'static [&'static Release] = &[&V3_5_16, &V3_5_36, &V3_6_17, &V3_7_4];
 
-    /// The latest release.
-    pub const NEWEST: &'static Release = &V3_7_4;
+    /// The release that the page and the live cluster start with.
+    pub const PREFERRED: &'static Release = &V3_7_4;
 
     const fn new(minor: u32, patch: u32, version: &'static str) -> Release {
         Release { cluster_version: ClusterVersion { major: 3, minor }, patch, version }
     }
 
-    /// Returns the release with this full number, or the newest release of a version such as `3.6`.
+    /// Returns the release with this full number, or the one that a short name such as `3.6` stands for.
     pub fn named(name: &str) -> Option<&'static Release> {
         let name = name.strip_prefix('v').unwrap_or(name);
-        let is_it = |one: &&Release| one.version == name || one.cluster_version.to_string() == name;
-        Release::ALL.into_iter().rfind(is_it)
+        let full = Release::ALL.iter().find(|release| release.version == name);
+        let short =
+            || SHORT_NAMES.iter().find(|release| release.cluster_version.to_string() == name);
+        full.or_else(short).copied()
     }
 
-    /// Returns the release that an upgrade from this one goes to.
+    /// Returns the last patch of a minor version that's available here.
+    pub(crate) fn last_patch_of(version: ClusterVersion) -> Option<&'static Release> {
+        Release::ALL.iter().copied().rfind(|release| release.cluster_version == version)
+    }
+
+    /// Returns the release that an upgrade from this one goes to: the last patch of its own minor version, or else of the next one.
     pub fn next(&self) -> Option<&'static Release> {
-        Release::ALL.into_iter().find(|later| *later > self)
+        let later = Release::ALL.iter().find(|later| **later > self)?;
+        Release::last_patch_of(later.cluster_version)
     }
 
     /// Returns the shortest name that [`Release::named`] reads as this release.
     pub fn short_name(&self) -> String {
         let short = self.cluster_version.to_string();
         if Release::named(&short) == Some(self) { short } else { self.version.into() }
+    }
+
+    /// Returns this release's column in a table of log lines. A patch without one has that of the previous patch.
+    pub(crate) fn column(&self) -> usize {
+        COLUMNS.iter().rposition(|recorded| *recorded <= self).unwrap_or(0)
+    }
+
+    /// Returns true if this release has a change. `firsts` are the first patches that have it, ascending and at most one for each
+    /// minor version. A minor version without one has the change if an earlier minor version got it.
+    fn is_since(&self, firsts: &[&Release]) -> bool {
+        let own = firsts.iter().rfind(|first| first.cluster_version <= self.cluster_version);
+        own.is_some_and(|first| {
+            first.cluster_version < self.cluster_version || first.patch <= self.patch
+        })
     }
 }
 
@@ -162,7 +197,37 @@ impl fmt::Display for ClusterVersion {
 
 #[cfg(test)]
 mod tests {
-    use super::{ClusterVersion, V3_5_16};
+    use super::*;
+
+    pub type Difference = (&'static str, fn(&Release) -> bool);
+
+    #[test]
+    fn a_new_patch_behaves_like_the_previous_one() {
+        for previous in Release::ALL {
+            let patch = Release::new(previous.cluster_version.minor, previous.patch + 1, "");
+            for (name, has) in
+                [answers::DIFFERENCES, etcdctl::DIFFERENCES, server::DIFFERENCES].concat()
+            {
+                assert_eq!(has(&patch), has(previous), "{name} after {previous}");
+            }
+            assert_eq!(patch.column(), previous.column(), "after {previous}");
+        }
+    }
+
+    #[test]
+    fn a_fix_in_a_patch_of_one_version_is_not_in_earlier_patches_of_the_next() {
+        let [of_3_5, of_3_6] = [Release::new(5, 37, ""), Release::new(6, 18, "")];
+        let has_fix = |release: &Release| release.is_since(&[&of_3_5, &of_3_6]);
+        let releases = [&V3_5_36, &of_3_5, &V3_6_17, &of_3_6, &V3_7_4];
+        assert_eq!(releases.map(has_fix), [false, true, false, true, true]);
+    }
+
+    #[test]
+    fn short_names_keep_their_meaning() {
+        for (short, full) in [("3.5", "3.5.36"), ("3.6", "3.6.17"), ("3.7", "3.7.4")] {
+            assert_eq!(Release::named(short).map(|release| release.version), Some(full));
+        }
+    }
 
     #[test]
     fn a_version_is_written_with_its_patch() {

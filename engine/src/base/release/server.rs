@@ -39,4 +39,10 @@ differences! {
     has_alerts_of_3_6: since V3_6_17;
     /// A `CORRUPT` alarm names the member whose hash differs, if the leader can tell.
     names_corrupt_members: since V3_6_17;
+    /// Switches are feature gates, and other flags need no `experimental-` before them.
+    has_feature_gates: since V3_6_17;
+    /// There are gates for fast renewals and for requests with priority.
+    has_gates_of_3_7: since V3_7_4;
+    /// A log line names its line of etcd's source. We've only read those numbers off 3.5.16.
+    has_known_line_numbers: before V3_5_36;
 }

@@ -23,7 +23,7 @@ pub(super) fn release_of(database: Option<&Database>) -> &'static Release {
     let version = database.and_then(|it| ClusterVersion::from_semver(it.version.as_deref()?));
     let is_late = database.is_some_and(|it| it.members.iter().any(|member| member.has_published));
     match version.filter(|version| *version > ClusterVersion::V3_5) {
-        Some(version) => Release::named(&version.to_string()).unwrap_or(Release::NEWEST),
+        Some(version) => Release::last_patch_of(version).unwrap_or(Release::PREFERRED),
         None if is_late => &V3_5_36,
         None => &V3_5_16,
     }
@@ -32,8 +32,7 @@ pub(super) fn release_of(database: Option<&Database>) -> &'static Release {
 impl NextStart {
     /// Returns `None` if there's no later version, or if the files have a fault that no release would accept.
     pub(super) fn new(from: &Release, files: &Files) -> Option<NextStart> {
-        let release =
-            Release::ALL.into_iter().find(|it| it.cluster_version > from.cluster_version)?;
+        let release = Release::last_patch_of(from.cluster_version)?.next()?;
         let refusal = match try_files(release, files) {
             Ok(_) => None,
             Err(fatal) => Some(pick!(fatal, Fatal::Refused { why, .. } => why)?),
@@ -124,7 +123,10 @@ pub(super) fn plan(all: &[Named<'_>], differs: bool, missing: Option<Text>) -> O
         .iter()
         .filter(|(_, it)| it.version().is_some())
         .min_by_key(|(_, it)| it.version())?;
-    oldest.version().filter(|version| *version < Release::NEWEST.cluster_version)?;
+    let version = oldest.version()?;
+    if Release::ALL.iter().all(|release| release.cluster_version <= version) {
+        return None;
+    }
     let no_plan = |why: Text| text!("No plan for an upgrade yet. {}", why);
     let has_problem = |(name, it): &Named<'_>| {
         let verdict = it.verdict(false);
@@ -161,7 +163,7 @@ pub(super) fn plan(all: &[Named<'_>], differs: bool, missing: Option<Text>) -> O
 /// Says in which order to replace all members of a cluster, each of which has had a trial start.
 fn order(reports: &[Named<'_>], oldest: &Report) -> Option<(Outcome, Text)> {
     let release = oldest.next_start.as_ref()?.release;
-    let is_early = reports.iter().all(|(_, it)| it.release == &V3_5_16);
+    let is_early = reports.iter().all(|(_, it)| !it.release.rewrites_member_rows());
     // a founder has no row of its own to correct, so it must see all others restart
     let (joined, founders): (Vec<_>, Vec<_>) =
         reports.iter().partition(|(_, it)| it.has_joined_as_learner());
@@ -192,8 +194,8 @@ fn order(reports: &[Named<'_>], oldest: &Report) -> Option<(Outcome, Text)> {
         );
         return Some((Outcome::Problem, sentence));
     }
-    // the files don't name a patch release, so the newest one always comes first
-    let patch = Release::named(&oldest.version()?.to_string())?.version;
+    // the files don't name a patch release, so the last one always comes first
+    let patch = Release::last_patch_of(oldest.version()?)?.version;
     let first = text!(
         "Save a backup with `etcdctl snapshot save`. Replace one member at a time, and wait until it's healthy. Go to {} before {}.",
         patch,

@@ -11,7 +11,7 @@ use crate::{
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Upgrade {
     /// The release that members go to: the target of a downgrade, else the newest one that a member has, else the next one. `None` if
-    /// all run the newest release.
+    /// there's none to go to.
     pub target: Option<&'static Release>,
     pub cluster: Option<ClusterVersion>,
     pub is_downgrade: bool,
@@ -43,7 +43,7 @@ impl Upgrade {
         let downgrade = world.cluster().and_then(|cluster| cluster.downgrade());
         let releases = || machines.iter().map(|machine| machine.release());
         let target = match (downgrade, releases().min(), releases().max()) {
-            (Some(version), ..) => Release::named(&version.to_string()),
+            (Some(version), ..) => Release::last_patch_of(version),
             (None, Some(oldest), Some(newest)) if oldest < newest => Some(newest),
             (None, oldest, _) => oldest.and_then(Release::next),
         };

@@ -3,7 +3,7 @@
 
 use super::syntax::token::pieces;
 use crate::{
-    base::{V3_7_4, quote::lossy},
+    base::{Release, quote::lossy},
     etcd::{
         etcdctl::{Words, commands::find},
         server::Response,
@@ -33,11 +33,11 @@ pub fn of_line(line: &str) -> Option<Hint> {
     let is_before =
         |word: &Vec<u8>| word == b"etcdctl" || word.ends_with(b":") || word.contains(&b'=');
     let words: Vec<Vec<u8>> = words.skip_while(is_before).collect();
-    let (spec, named_at) = find(&V3_7_4, &words);
+    let (spec, named_at) = find(Release::PREFERRED, &words);
     if !["put", "get"].contains(&spec.name) {
         return None;
     }
-    let read = Words::parse(&words, &spec.all_flags(&V3_7_4)).ok()?.words;
+    let read = Words::parse(&words, &spec.all_flags(Release::PREFERRED)).ok()?.words;
     let mut given =
         read.iter().filter(|(at, _)| !named_at.contains(at)).map(|(_, word)| lossy(word));
     let curly = |word: &String| word.starts_with(['“', '”', '„', '‘', '’']);

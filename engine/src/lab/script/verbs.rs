@@ -169,7 +169,7 @@ const ETCDCTL: Argument<Option<&Release>> = Argument {
     name: "VERSION",
     read: |text| (text != "auto").then(|| scenario::release(text)).transpose(),
     write: |release| release.map_or("auto".into(), |release| release.version.into()),
-    offer: |_| Release::ALL.map(Release::short_name).into_iter().chain(["auto".into()]).collect(),
+    offer: |_| Release::ALL.iter().map(|it| it.short_name()).chain(["auto".into()]).collect(),
 };
 
 fn nothing(_: &Names) -> Vec<String> {

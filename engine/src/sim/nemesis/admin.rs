@@ -62,7 +62,7 @@ impl Nemesis {
     pub(super) fn start_again(world: &World, machine: &Machine) -> Action {
         let version = world.cluster().and_then(Cluster::version);
         let newer = version.filter(|version| *version > machine.release().cluster_version);
-        match newer.and_then(|version| Release::named(&version.to_string())) {
+        match newer.and_then(Release::last_patch_of) {
             Some(release) => {
                 Action::Replace { member: machine.id, how: replacement(world, machine, release) }
             }

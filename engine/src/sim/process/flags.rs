@@ -3,7 +3,7 @@
 
 use super::flag_names::{EXPERIMENTAL, has_flag};
 use crate::{
-    base::{MachineId, Release, Time, V3_6_17},
+    base::{MachineId, Release, Time},
     etcd::{
         etcdctl::parse::value::span,
         server::{Quota, Refusal, ServerConfig, Upkeep},
@@ -46,7 +46,7 @@ impl crate::sim::World {
 
 /// Returns the flags of a new machine, in the spelling of its release.
 pub(crate) fn of_scenario(scenario: &Scenario, release: &Release) -> Vec<String> {
-    let (upkeep, has_gates) = (scenario.upkeep, release >= &V3_6_17);
+    let (upkeep, has_gates) = (scenario.upkeep, release.has_feature_gates());
     let prefix = if has_gates { "" } else { EXPERIMENTAL };
     let interval =
         Some(upkeep.progress_interval).filter(|it| *it != Upkeep::default().progress_interval);
@@ -157,7 +157,7 @@ fn set(
                 let is_on =
                     switch(value).ok_or_else(|| format!("invalid value of {gate}={value}"))?;
                 let is_idle = IDLE_GATES.contains(&gate)
-                    || GATES_OF_3_7.contains(&gate) && config.release > &V3_6_17;
+                    || GATES_OF_3_7.contains(&gate) && config.release.has_gates_of_3_7();
                 match GATES.iter().position(|(known, _)| *known == gate) {
                     Some(at) => switches.on[at] = is_on,
                     None if is_idle => {}

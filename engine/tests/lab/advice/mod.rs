@@ -1,6 +1,6 @@
 //! Runs the commands that the lessons, the glossary and the messages write as code, in every language.
 //!
-//! A step's text is typed into that step's cluster. Advice for operators is typed into a healthy cluster of the newest release,
+//! A step's text is typed into that step's cluster. Advice for operators is typed into a healthy cluster of the preferred release,
 //! and a flag that stands alone is added to a command that takes it. Other programs' commands are only counted.
 
 mod real_life;
@@ -138,7 +138,7 @@ impl Review {
         let setup = format!(
             "cluster 5 --seed=7 --version={}; run until leader; run 6s; {} user add ann:secret; \
              snapshot save backup.db --endpoints=n1",
-            Release::NEWEST.version,
+            Release::PREFERRED.version,
             "put pet cat; ".repeat(10)
         );
         let output = run_line(&mut healthy, &setup);
@@ -315,7 +315,7 @@ fn commands_for_flags(codes: &[&str]) -> Vec<String> {
     for code in codes.iter().filter(is_flag) {
         let name = code.trim_start_matches('-').split(['=', ' ']).next().unwrap_or_default();
         let taker = FLAG_TAKERS.iter().find(|(command, _)| {
-            let flags = spec(command).expect(command).all_flags(Release::NEWEST);
+            let flags = spec(command).expect(command).all_flags(Release::PREFERRED);
             name.len() == 1 || flags.iter().any(|flag| flag.name == name)
         });
         // all other flags have to be the server's

@@ -84,7 +84,8 @@ fn read(text: &str) -> Option<Incident> {
 fn a_damaged_log_gets_no_all_clear_and_no_other_cause() {
     let (mut shown, mut named, mut wrong) = (0, 0, Vec::new());
     for (case, (commands, signs, causes)) in FAULTS.into_iter().enumerate() {
-        for (release, form) in Release::ALL.into_iter().zip(["--json", "", "--json", "--json"]) {
+        for (release, form) in Release::ALL.iter().copied().zip(["--json", "", "--json", "--json"])
+        {
             let (lines, mut rng) =
                 (log(release, commands, form), Rng::stream(1, release.version, case as u64));
             let is_sign = |line: &String| signs.iter().any(|sign| line.contains(sign));
@@ -115,7 +116,7 @@ fn a_damaged_log_gets_no_all_clear_and_no_other_cause() {
 
 #[test]
 fn a_healthy_cluster_of_each_release_has_no_finding() {
-    for release in Release::ALL {
+    for &release in Release::ALL {
         let text =
             log(release, "load 20/s mix --for=2s; compact 3; defrag; run 20s", "--json").join("\n");
         let verdict = read(&text).expect("a log").verdict();
@@ -128,7 +129,7 @@ fn a_healthy_cluster_of_each_release_has_no_finding() {
 fn a_leader_whose_followers_died_is_not_reported_as_cut_off() {
     let commands =
         "move-leader bdae9bbc11dd390d --endpoints=n1,n2,n3; run 2s; crash n2; crash n3; run 5s";
-    let incident = read(&log(Release::NEWEST, commands, "--json").join("\n")).expect("a log");
+    let incident = read(&log(Release::PREFERRED, commands, "--json").join("\n")).expect("a log");
     assert_eq!(incident.findings[0].cause, Deserted, "{}", incident.headline());
 }
 

@@ -95,7 +95,7 @@ fn line(shown: Shown<'_>, at: usize, is_stop: bool, moves: bool) -> Html {
     let is_open = is_chosen && shown.ui.is_explained;
     let rule = line.rule.map(|name| words.rule(Rule::Of(name)));
     // the release that wrote the line isn't known
-    let cites = line.rule.filter(|_| is_open).map(|name| sources(name, Release::NEWEST));
+    let cites = line.rule.filter(|_| is_open).map(|name| sources(name, Release::PREFERRED));
     html! {
         <li>
             <button class={classes!("entry", line.level.min(Level::Error).name())}

@@ -200,7 +200,7 @@ fn sizes(props: &HeaderProps) -> Vec<Group> {
     let HeaderProps { words, size, additions, runs, on, .. } = props;
     let page = &words.page;
     let sizes = [1, 3, 5, 7, 9].into_iter().map(|n| {
-        let line = format!("cluster {n} --version={}", Release::NEWEST.short_name());
+        let line = format!("cluster {n} --version={}", Release::PREFERRED);
         Item::new(on, page.members(n), Msg::NewCluster(n as u64)).hint(line).chosen(*size == n)
     });
     let (sizes, items) = (Group::new(sizes.collect()), entries(props, additions));

@@ -49,7 +49,7 @@ fn sentences(words: Words, view: &VersionsView) -> (String, String) {
             (text.next(*member), more.into())
         }
         Advice::Stuck(_) => (text.stuck.into(), reason),
-        Advice::Done => (text.done(Release::NEWEST.version), text.done_more.into()),
+        Advice::Done => (text.done(Release::PREFERRED.version), text.done_more.into()),
     }
 }
 

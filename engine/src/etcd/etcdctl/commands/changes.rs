@@ -52,7 +52,7 @@ pub(super) fn has_flag(release: &Release, command: &str, flag: &str) -> bool {
 
 /// Returns the remedy for a command or a flag that only later releases have; `None` if they don't have it either.
 pub(crate) fn only_later(release: &Release, has: impl Fn(&Release) -> bool) -> Option<Text> {
-    let since = Release::ALL.into_iter().find(|later| *later > release && has(later))?;
+    let since = Release::ALL.iter().copied().find(|later| *later > release && has(later))?;
     let since = since.cluster_version.to_string();
     Some(text!("etcdctl only has it from {} on, and this is {}", since, release.version))
 }

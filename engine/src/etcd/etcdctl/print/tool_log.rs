@@ -3,7 +3,7 @@
 
 use crate::base::{Release, Time, encoding::json::quote, timestamp};
 
-/// A file of etcd's source, and a line in it for each of [`Release::ALL`].
+/// A file of etcd's source, and a line in it for each [`Release::column`].
 pub(crate) type Caller = (&'static str, [u16; 4]);
 
 /// The lines so far.
@@ -21,7 +21,7 @@ impl ToolLog {
 
     pub fn line_at(&mut self, level: &str, (file, lines): Caller, message: &str, fields: &str) {
         let seconds = &timestamp(self.now)[..SECONDS];
-        let line = lines[Release::ALL.iter().position(|one| *one == self.release).unwrap_or(0)];
+        let line = lines[self.release.column()];
         let fields = if fields.is_empty() { String::new() } else { format!("\t{{{fields}}}") };
         self.text += &format!("{seconds}Z\t{level}\t{file}:{line}\t{message}{fields}\n");
     }

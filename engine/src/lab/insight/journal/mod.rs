@@ -237,7 +237,7 @@ pub fn log_lines(setting: &Setting, moment: MomentId, trace: &Trace) -> Vec<LogL
         What::Network(trace) => network::log(&mut writer, trace),
         What::Machine(trace) => process::log_machine(&mut writer, trace),
     }
-    if writer.release != &V3_5_16 {
+    if !writer.release.has_known_line_numbers() {
         writer.lines.iter_mut().for_each(|line| line.caller = moved::file(line, writer.release));
     }
     writer.lines

@@ -1,11 +1,12 @@
 //! The lines that etcd logs the same way at every start, stop and received snapshot. They're a table, `routine.txt`.
 //!
 //! The table has `[parts]`, and a part has one row for each line: `RELEASES LEVEL FILE|MESSAGE|FIELDS|FLAG`. `RELEASES` has an `x`
-//! for each of [`Release::ALL`] that logs the line. A line with a `FLAG` is only logged if one of the process's flags contains it.
+//! in the column of each release that logs the line (`Release::column`).
+//! A line with a `FLAG` is only logged if one of the process's flags contains it.
 
 use super::{Level, LogWriter, Value, id, network, text};
 use crate::{
-    base::{NodeId, Release},
+    base::NodeId,
     etcd::{
         server::{client_url, peer_url},
         snap,
@@ -17,7 +18,7 @@ const TABLE: &str = include_str!("routine.txt");
 impl LogWriter<'_> {
     /// Logs these parts of the table. `given` has the values of fields that depend on the decision.
     pub(super) fn routine(&mut self, parts: &[&str], given: &[(&'static str, Value)]) {
-        let column = Release::ALL.iter().position(|it| *it == self.release).unwrap_or_default();
+        let column = self.release.column();
         for row in parts.iter().flat_map(|part| rows(part)) {
             let mut cells = row.split('|');
             let [head, msg, names, flag] = [(); 4].map(|()| cells.next().unwrap_or_default());

@@ -259,7 +259,7 @@ mod tests {
         let in_use_share = |size: u64, in_use: u64| {
             let (mut target, mut share) = (Target::default(), None);
             (target.size, target.in_use, target.has_leader) = (size << 20, in_use << 20, true);
-            gauges(&target, Release::NEWEST, &mut |_, _, _, value, _| share = Some(value));
+            gauges(&target, Release::PREFERRED, &mut |_, _, _, value, _| share = Some(value));
             share
         };
         assert_eq!(in_use_share(500, 200), Some(40));

@@ -21,11 +21,11 @@ pub struct Plan {
 type Move = fn(&mut Hunt);
 
 impl Plan {
-    /// Draws the plan with this seed, for the newest release.
+    /// Draws the plan with this seed, for the release that the page starts with.
     pub fn new(seed: u64, off: Option<Rule>) -> Plan {
         let mut rng = Rng::stream(seed, "hunt", 0);
         let mut scenario = Scenario {
-            release: Release::NEWEST,
+            release: Release::PREFERRED,
             ..Scenario::new(if rng.chance(800) { 3 } else { 5 }, seed)
         };
         off.into_iter().for_each(|rule| scenario.rules.set(rule, false));

@@ -102,7 +102,7 @@ impl Run {
             scenario.upkeep.corrupt_check_time = rng.chance(500).then_some(Time::from_ms(3_000));
         }
         if is_upgraded(seed) {
-            scenario.release = Release::ALL[rng.below(4) as usize];
+            scenario.release = Release::ALL[rng.below(Release::ALL.len() as u64) as usize];
         }
         let (world, start) = World::new(&scenario, false);
         let mut checks = Checks::new();

@@ -218,8 +218,9 @@ pub const VERSIONS: [&str; 4] = ["3.5.16", "3.5", "3.6", "3.7"];
 /// Parses a release, such as `3.6` or `3.5.16`.
 pub(crate) fn release(text: &str) -> Result<&'static Release, Wrong> {
     Release::named(text).ok_or_else(|| {
+        let numbers = Vec::from_iter(Release::ALL.iter().map(|release| release.version));
         let message = text!("etcd {} isn't available here", go(text.as_bytes()));
-        (message, text!("write one of {}", Release::ALL.map(|one| one.version).join(", ")))
+        (message, text!("write one of {}", numbers.join(", ")))
     })
 }
 

@@ -45,11 +45,16 @@ impl VersionsView {
             upgrade.target == Some(release)
                 || upgrade.members.iter().any(|it| it.release == release)
         };
-        let of_cluster =
-            || Release::ALL.into_iter().filter(|it| Some(it.cluster_version) == upgrade.cluster);
+        let of_cluster = || {
+            Release::ALL.iter().copied().filter(|it| Some(it.cluster_version) == upgrade.cluster)
+        };
         let floor = of_cluster().find(|it| is_used(it)).or(of_cluster().next_back());
-        let levels =
-            Release::ALL.into_iter().rev().filter(|it| is_used(it) || floor == Some(it)).collect();
+        let levels = Release::ALL
+            .iter()
+            .copied()
+            .rev()
+            .filter(|it| is_used(it) || floor == Some(it))
+            .collect();
         let trouble = |member: &MemberRelease, release: &Release, why: &Refusal| Trouble {
             member: member.id,
             reason: why.reason(release, &|id| world.name(id).to_string()),

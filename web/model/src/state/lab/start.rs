@@ -6,10 +6,10 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 
-/// Returns a cluster that the page starts by itself. It runs the newest release, and its command says so, because `cluster` without
-/// a version always means 3.5.16.
+/// Returns a cluster that the page starts by itself. Its command names the release, because in a saved run `cluster` without a
+/// version means 3.5.16.
 pub fn newest(members: u64, seed: u64) -> Scenario {
-    Scenario { release: Release::NEWEST, ..Scenario::new(members, seed) }
+    Scenario { release: Release::PREFERRED, ..Scenario::new(members, seed) }
 }
 
 /// Starts a cluster shortly before its first election, because not much happens before the first election timeout.

@@ -201,7 +201,7 @@ pub fn make(own: &Lab, story_id: StoryId, member: MachineId) -> Option<PreparedS
             (StandIn::Cannot, "")
         }
     };
-    let release = world.machine(member).map_or(Release::NEWEST, |it| it.release());
+    let release = world.machine(member).map_or(Release::PREFERRED, |it| it.release());
     let line = format!("cluster 3 --seed=7 --version={} {flags}", release.version);
     let start = || {
         let mut lab = own.beside(Timeline::new(lab::newest(1, 1)));

@@ -18,7 +18,7 @@ fn no_flag_gets_lost_in_the_line_of_a_request() {
         for flag in spec(command).expect("etcdctl has it").flags {
             let value = if let Takes::OneOf(words) = flag.takes { words[1] } else { "1" };
             let arguments = if flag.name == "ignore-value" { "a" } else { arguments };
-            let newest = |words: &[Vec<u8>]| Call::parse_for(Release::NEWEST, words, None);
+            let newest = |words: &[Vec<u8>]| Call::parse_for(Release::PREFERRED, words, None);
             let call = newest(&words(&format!("{command} {arguments} --{}={value}", flag.name)));
             let request = call.expect(flag.name).request;
             let again = newest(&Call::new(request.clone()).words()).expect(flag.name);

@@ -208,9 +208,8 @@ impl Record {
 impl Advice {
     /// Returns the command that takes this step.
     pub fn command(&self) -> String {
-        let restart = |member: MachineId, release: &Release| {
-            format!("restart {member} --version={}", release.short_name())
-        };
+        let restart =
+            |member: MachineId, release: &Release| format!("restart {member} --version={release}");
         match self {
             Advice::GoBack(member) => restart(member.id, member.before.unwrap_or(member.release)),
             Advice::Start(member) => format!("restart {member}"),

@@ -1,7 +1,7 @@
 //! Lessons that refer to other lessons: the course with its topics, the lecture, and the addresses of earlier releases.
 
 use super::{Lesson, Step, notes::Notes};
-use crate::lab::script::Command;
+use crate::lab::script::syntax::scenario;
 use std::collections::BTreeMap;
 
 /// The file whose steps are the topics. Each is made of lessons, examples and challenges.
@@ -116,7 +116,7 @@ fn slides<'a>(all: &'a [Lesson], lecture: &'a Lesson) -> Vec<(&'a Lesson, usize)
 fn alone(lesson: &Lesson, at: usize) -> Step {
     let step = &lesson.steps[at];
     let before = if lesson.apart { &[] } else { &lesson.steps[..at] };
-    let mut lab = vec![Command::Cluster(lesson.cluster.clone()).to_string()];
+    let mut lab = vec![scenario::short_line(&lesson.cluster)];
     lab.extend(before.iter().flat_map(Step::whole).chain(&step.lab).cloned());
     Step { lab, old_addresses: Vec::new(), ..step.clone() }
 }

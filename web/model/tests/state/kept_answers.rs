@@ -89,7 +89,9 @@ impl ReleasedTask {
     /// Returns the checksum by which the release recognized its stored work.
     fn checksum(&self) -> u64 {
         let step = &self.lesson.steps[self.step];
-        let mut lines = vec![Command::Cluster(self.lesson.cluster.clone()).to_string()];
+        // those releases wrote the short name
+        let cluster = Command::Cluster(self.lesson.cluster.clone()).to_string();
+        let mut lines = vec![cluster.replace("--version=3.7.4", "--version=3.7")];
         let earlier = if self.lesson.apart { &[] } else { &self.lesson.steps[..self.step] };
         lines.extend(earlier.iter().flat_map(Step::whole).cloned());
         lines.extend(step.lab.iter().cloned());

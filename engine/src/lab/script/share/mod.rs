@@ -42,14 +42,14 @@ mod tests;
 use super::{Command, syntax::print};
 use crate::{
     base::{
-        Text, Time, ToText,
+        Release, Text, Time, ToText,
         hash::sum::crc32c,
         pasted::{plain, typed},
     },
     sim::{MomentId, Scenario, timeline::Act},
 };
 use read::{begins, error, lines, read};
-use std::error::Error;
+use std::{borrow::Cow, error::Error};
 
 pub use summary::RunSummary;
 
@@ -166,7 +166,20 @@ pub fn is_one(text: &str) -> bool {
 /// Returns true if two texts that were written here differ at most in how much time has passed, and in where the playhead is.
 pub fn is_same_work(one: &str, other: &str) -> bool {
     let is_work = |line: &&str| line.starts_with(['@', 'b', 'c']);
-    one.lines().filter(is_work).eq(other.lines().filter(is_work))
+    one.lines().filter(is_work).map(spelled_out).eq(other.lines().filter(is_work).map(spelled_out))
+}
+
+/// Returns a line of a run or a demo with the full number of its release. Older ones have a short name such as `3.7` there.
+pub fn spelled_out(line: &str) -> Cow<'_, str> {
+    let Some((before, after)) = line.split_once(" --version=") else { return line.into() };
+    let verb = before.split(' ').nth(if line.starts_with('@') { 2 } else { 0 });
+    let (name, flags) = after.split_at(after.find(' ').unwrap_or(after.len()));
+    match (verb, Release::named(name)) {
+        (Some("cluster" | "cluster:" | "restart"), Some(release)) => {
+            format!("{before} --version={release}{flags}").into()
+        }
+        _ => line.into(),
+    }
 }
 
 impl SharedTree {

@@ -149,3 +149,14 @@ fn hostile_texts_are_refused_with_their_place() {
     let long = "x".repeat(BYTES_MAX + 1);
     assert!(from_text(&long).is_err());
 }
+
+#[test]
+fn a_run_is_saved_with_full_numbers_and_is_the_same_work_as_with_short_names() {
+    let old = "etcdscope 5\ncluster 3 --version=3.6 --seed=7\n@1 0 restart n1 --version=3.7\nseek 1\nend 1\n";
+    let new = SharedTree::from_text(old).expect("it can be read").to_text();
+    let lines = "cluster 3 --version=3.6.17 --seed=7\n@1 0 restart n1 --version=3.7.4\n";
+    assert!(new.contains(lines), "{new}");
+    assert!(is_same_work(old, &new));
+    assert!(!is_same_work(&old.replace("=3.6", "=3.5"), &new));
+    assert_eq!(spelled_out("@1 0 put a -- --version=3.7"), "@1 0 put a -- --version=3.7");
+}

@@ -79,7 +79,7 @@ impl Args<'_> {
 
 /// Returns the line of a replacement.
 pub(crate) fn line(member: MachineId, how: &Replacement) -> String {
-    let version = how.release.map(|release| format!("version={}", release.short_name()));
+    let version = how.release.map(|release| format!("version={release}"));
     let without = (!how.without.is_empty()).then(|| format!("without={}", how.without.join(",")));
     let flags = version.iter().chain(&how.flags).chain(&without);
     flags.fold(format!("restart {member}"), |line, flag| {

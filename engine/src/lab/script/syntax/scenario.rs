@@ -108,7 +108,20 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
 
 /// Returns the words after `cluster`, with only the values that differ from the default.
 pub fn words(scenario: &Scenario) -> String {
+    words_with(scenario, scenario.release.version)
+}
+
+/// Returns the `cluster` command with the release's short name, as in `cluster 3 --version=3.7`. The checksums of readers' stored
+/// work cover this line, so its spelling mustn't change.
+pub fn short_line(scenario: &Scenario) -> String {
+    format!("cluster {}", words_with(scenario, &scenario.release.short_name()))
+}
+
+fn words_with(scenario: &Scenario, release: &str) -> String {
     let mut out = scenario.members.to_string();
+    if scenario.release != Scenario::default().release {
+        out += &format!(" --version={release}");
+    }
     let usual = settings(&Scenario::default());
     let mut flags: Vec<(&str, String)> =
         settings(scenario).into_iter().filter(|it| !usual.contains(it)).collect();
@@ -120,12 +133,11 @@ pub fn words(scenario: &Scenario) -> String {
     out
 }
 
-/// Returns the name and the value of each flag that sets a field of the scenario.
+/// Returns the name and the value of each flag that sets a field of the scenario, except for the release.
 fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
     let Scenario { timings, upkeep, .. } = scenario;
     let spans = |(min, max): (Time, Time)| format!("{min}..{max}");
     let mut all = vec![
-        ("version", scenario.release.short_name()),
         ("seed", scenario.seed.to_string()),
         ("heartbeat-interval", timings.heartbeat.to_string()),
         ("election-ticks", timings.election_ticks.to_string()),

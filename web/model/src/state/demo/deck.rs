@@ -19,10 +19,11 @@ use crate::state::ui::{Sight, level::Level};
 use engine::{
     base::{Time, pasted::plain},
     etcd::etcdctl::parse::value::node,
-    lab::lesson::read::BYTES_MAX,
+    lab::{lesson::read::BYTES_MAX, script::share::spelled_out},
     sim::MomentId,
 };
 use std::{
+    borrow::Cow,
     cmp::Reverse,
     fmt::{self, Display},
     rc::Rc,
@@ -170,8 +171,8 @@ impl Deck {
         self.slides[self.shown().nth(step)?].wait
     }
 
-    fn cluster(&self) -> Option<&String> {
-        self.head.iter().find(|line| line.starts_with("cluster"))
+    fn cluster(&self) -> Option<Cow<'_, str>> {
+        self.head.iter().find(|line| line.starts_with("cluster")).map(|line| spelled_out(line))
     }
 
     pub fn actions(&self) -> impl Iterator<Item = &String> {
@@ -199,13 +200,14 @@ impl Deck {
     }
 
     fn shared_actions(&self, other: &Deck) -> usize {
-        self.actions().zip(other.actions()).take_while(|(ours, theirs)| ours == theirs).count()
+        let pairs = self.actions().zip(other.actions());
+        pairs.take_while(|(ours, theirs)| spelled_out(ours) == spelled_out(theirs)).count()
     }
 
     /// Returns true if another demo's run begins in the same way as this one's.
     pub fn begins_like(&self, other: &Deck) -> bool {
         other.cluster() == self.cluster()
-            && other.actions().next().is_none_or(|first| self.actions().next() == Some(first))
+            && (other.actions().next().is_none() || self.shared_actions(other) > 0)
     }
 
     /// Returns the first of the demos whose runs are most like this one's, with its ID.
@@ -220,7 +222,7 @@ impl Deck {
     pub fn has_edits_of(&self, earlier: &Deck) -> bool {
         // the last slide may end sooner now
         let is_same = |(new, old): (&Slide, &Slide)| {
-            new.actions().eq(old.actions())
+            new.actions().map(|it| spelled_out(it)).eq(old.actions().map(|it| spelled_out(it)))
                 && *old == Slide { script: old.script.clone(), ..new.clone() }
         };
         self.slides.len() >= earlier.slides.len()
@@ -266,7 +268,7 @@ impl Deck {
         if let (Some(new), Some(old)) = (slides.get_mut(kept), dropped.first())
             && is_shared(new)
             && new.wait == old.wait
-            && new.actions().eq(old.actions())
+            && new.actions().map(|it| spelled_out(it)).eq(old.actions().map(|it| spelled_out(it)))
         {
             *new = Slide { script: new.script.clone(), ..old.clone() };
         }

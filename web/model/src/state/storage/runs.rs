@@ -19,7 +19,11 @@ use crate::{
         lesson::session::LessonSession,
     },
 };
-use engine::{base::hash::sum::fnv1a, lab::script::share::is_same_work, sim::timeline::Timeline};
+use engine::{
+    base::hash::sum::fnv1a,
+    lab::script::share::{is_same_work, spelled_out},
+    sim::timeline::Timeline,
+};
 use serde::{Deserialize, Serialize};
 use std::{borrow::Cow, cmp::Reverse, rc::Rc};
 
@@ -113,6 +117,16 @@ impl Kept {
         self.text().is_some_and(|known| is_same_work(known, text))
     }
 
+    /// Returns true if the run has this text. An older one differs in the short name of its release, and so in its checksum.
+    fn has_text(&self, text: &str) -> bool {
+        let is_compared = |line: &&str| !line.starts_with("end ");
+        self.text().is_some_and(|own| {
+            let [own, other] =
+                [&**own, text].map(|it| it.lines().filter(is_compared).map(spelled_out));
+            own.eq(other)
+        })
+    }
+
     /// The run's share text, if it has one.
     pub fn text(&self) -> Option<&Rc<str>> {
         if let Run::Text(text) = &self.run { Some(text) } else { None }
@@ -194,7 +208,7 @@ impl Kept {
         }
 
         // a new mark on the same text isn't worth the risk that neither can be stored
-        if self.found.as_ref().is_some_and(|(_, found)| Some(found) == self.text()) {
+        if self.found.as_ref().is_some_and(|(_, found)| self.has_text(found)) {
             device.set(Shelf::Lasting, &self.own_name(), &text)?;
         }
 
@@ -314,7 +328,7 @@ impl Runs {
             demo: None,
         };
         if let Some(old) = keeping.id.and_then(|id| self.take(id)) {
-            kept.is_stored = old.is_stored && old.text() == kept.text();
+            kept.is_stored = old.is_stored && old.text().is_some_and(|text| kept.has_text(text));
             kept.is_work |= old.is_work;
             kept.id = old.id;
             kept.found = old.found;

@@ -21,7 +21,7 @@ use engine::{
     base::{MachineId, hash::sum::fnv1a},
     lab::{
         lesson::Step,
-        script::{Command, share::open},
+        script::{share::open, syntax::scenario},
     },
     sim::MomentId,
 };
@@ -294,7 +294,7 @@ fn is_task_of(sum: u64, session: &LessonSession) -> bool {
 
 /// Returns the commands that lead to the open step.
 fn commands_before(session: &LessonSession) -> Vec<String> {
-    let mut lines = vec![Command::Cluster(session.lesson.cluster.clone()).to_string()];
+    let mut lines = vec![scenario::short_line(&session.lesson.cluster)];
     lines.extend(session.earlier_steps().iter().flat_map(Step::whole).cloned());
     lines.extend(session.written().lab.iter().cloned());
     lines

@@ -242,3 +242,17 @@ fn no_note_is_lost_in_two_tabs_that_do_anything() {
         assert_eq!(kept, written, "seed {seed}");
     }
 }
+
+#[test]
+fn a_demo_with_short_names_of_releases_is_a_version_of_one_with_full_numbers() {
+    const PLAYS: &str = "picture play: last action";
+    let demo = |first: &str, second: &str| {
+        let head = format!("---\ntitle: Up\ncluster: 3 --version={first} --seed=7\n---\n");
+        let slide =
+            format!("## n1\nlab: @9 50 restart n1 --version={second}\nlab: @20 90\n{PLAYS}\n");
+        Deck::parse(&(head + &slide)).expect("it's a demo")
+    };
+    let (old, new) = (demo("3.6", "3.7"), demo("3.6.17", "3.7.4"));
+    assert!(new.begins_like(&old) && new.has_edits_of(&old));
+    assert!(!new.begins_like(&demo("3.5", "3.7")) && !new.begins_like(&demo("3.6", "3.6")));
+}

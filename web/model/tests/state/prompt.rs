@@ -122,3 +122,24 @@ fn the_ways_to_begin_leave_after_two_actions_and_undo_does_not_bring_them_back()
     tab.send(Msg::Gesture(GestureMsg::Undo));
     assert!(!tab.state.offers_ways_to_begin());
 }
+
+#[test]
+fn a_typed_cluster_keeps_the_open_release_and_a_script_gets_3_5_16() {
+    let release = |tab: &Tab| tab.state.lab.timeline().scenario().release.version;
+    let mut tab = Tab::open("");
+    for (line, expected) in [
+        ("cluster 3", "3.7.4"),
+        ("cluster 3 --version 3.6", "3.6.17"),
+        ("cluster 5 --seed=2 # not --version=3.5", "3.6.17"),
+        ("cluster 3 --version=3.5.16", "3.5.16"),
+        ("cluster 1 --version=3.7; cluster 3", "3.7.4"),
+    ] {
+        tab.type_line(line);
+        assert_eq!(release(&tab), expected, "{line}");
+    }
+
+    let link = tab.share();
+    assert_eq!(release(&Tab::open(&link)), "3.7.4");
+    tab.script("cluster 3");
+    assert_eq!(release(&tab), "3.5.16");
+}

@@ -33,7 +33,7 @@ words! {
         which_title: "Which etcd this is";
         which: [
             "It’s etcd, rebuilt in Rust to run in a browser tab: 3.5.16, 3.5.36, 3.6.17 or 3.7.4. The page starts with \
-             3.7.4, and the cluster command with 3.5.16 unless you add --version. A release knows only its own \
+             3.7.4, and typing cluster keeps the open release unless you add --version. A release knows only its own \
              flags. The Journal’s plain text has the format of 3.6’s --log-format=console.",
             "Raft decides and logs like etcd-io/raft 3.7 in its own test transcripts. The Raft library in 3.5 \
              counts a member’s own vote and entries at once, before they’re on its disk. So it logs its own \

@@ -17,7 +17,10 @@ use crate::state::lab::Lab;
 use engine::{
     base::MachineId,
     etcd::etcdctl::commands::is_command,
-    lab::script::{self, Command, ParseError, help, syntax::parse::LINE_MAX},
+    lab::script::{
+        self, Command, ParseError, help,
+        syntax::{parse::LINE_MAX, token},
+    },
     sim::{
         Action, MomentId,
         timeline::{Act, Timeline},
@@ -224,6 +227,12 @@ pub(crate) fn parse(timeline: &Timeline, line: &str) -> Result<Option<Command>, 
     }
     let before = last_act(timeline).map(|act| Some(Command::SeekMoment(act.moment - 1)));
     before.ok_or_else(|| ParseError::new(line, 0..line.len(), text!("there's nothing to undo"), ""))
+}
+
+/// Returns true if a command has the flag `--version`.
+fn names_release(line: &str) -> bool {
+    let mut words = token::pieces(line).into_iter().flatten().flat_map(|piece| piece.tokens);
+    words.any(|word| word.bytes.starts_with(b"--version"))
 }
 
 /// Returns true if a line would be a request, once it has read its input from the terminal.
@@ -436,7 +445,7 @@ impl Lab {
     /// Starts a command. Returns the commands behind it if they may start now.
     fn begin_typed(
         &mut self,
-        command: Command,
+        mut command: Command,
         line: String,
         passwords: &Passwords,
         endpoint: Option<MachineId>,
@@ -450,6 +459,13 @@ impl Lab {
                 None => self.printer().echo(then.terminal, &line, true),
             };
             return self.run_slice(self.timeline.now() + span, MOMENTS_AT_ONCE, block, then);
+        }
+
+        // only here, because a script or a saved run must mean the same in every cluster
+        if let Command::Cluster(scenario) = &mut command
+            && !names_release(&line)
+        {
+            scenario.release = self.timeline.scenario().release;
         }
 
         let directed = endpoint

@@ -7,6 +7,7 @@ mod faults;
 mod linearizable;
 mod links;
 mod pauses;
+mod settings;
 mod slow_disks;
 mod spans;
 mod steady;

@@ -134,6 +134,7 @@ fn set(
             config.snapshot_count =
                 Some(number()?).filter(|it| *it > 0).unwrap_or(config.snapshot_count)
         }
+        "max-wals" => config.upkeep.max_wals = number()?,
         "max-txn-ops" => config.upkeep.limits.txn_ops = number()?,
         "max-request-bytes" => config.upkeep.limits.request_bytes = number()?,
         QUOTA => config.upkeep.quota = Quota(value.parse().map_err(|_| wrong())?),
@@ -191,7 +192,7 @@ const QUOTA: &str = "quota-backend-bytes";
 const NAME: &str = "name";
 pub(crate) const FORCE_NEW_CLUSTER: &str = "force-new-cluster";
 pub(crate) const DATA_DIR: &str = "data-dir";
-const EFFECTIVE: [&str; 15] = [
+const EFFECTIVE: [&str; 16] = [
     NAME,
     FORCE_NEW_CLUSTER,
     DATA_DIR,
@@ -199,6 +200,7 @@ const EFFECTIVE: [&str; 15] = [
     "max-txn-ops",
     "max-request-bytes",
     "max-learners",
+    "max-wals",
     "snapshot-count",
     "snapshot-catchup-entries",
     "enable-v2",

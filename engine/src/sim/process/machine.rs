@@ -191,6 +191,11 @@ impl Machine {
         Time((time.us() * 1000).div_ceil(u64::from(rate)))
     }
 
+    /// Returns the `--max-wals` of the current or the last process.
+    pub fn max_wals(&self) -> u64 {
+        self.config.upkeep.max_wals
+    }
+
     /// Returns true if the process is paused and can be resumed.
     pub fn is_paused(&self) -> bool {
         self.owed.is_some()

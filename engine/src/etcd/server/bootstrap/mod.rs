@@ -215,6 +215,7 @@ impl EtcdServer {
             snapshots: Snapshots {
                 count: config.snapshot_count,
                 catch_up_entries: config.snapshot_catch_up_entries,
+                max_wals: config.upkeep.max_wals,
                 ..Snapshots::default()
             },
             commits: Default::default(),

@@ -27,6 +27,8 @@ pub struct Upkeep {
     /// `--experimental-compact-hash-check-time`, if `--experimental-compact-hash-check-enabled` is set.
     pub compact_hash_check_time: Option<Time>,
     pub limits: Limits,
+    /// `--max-wals`: released segments of the log are deleted while there are more files than this. 0 keeps them all.
+    pub max_wals: u64,
 }
 
 impl Default for Upkeep {
@@ -41,6 +43,7 @@ impl Default for Upkeep {
             corrupt_check_time: None,
             compact_hash_check_time: None,
             limits: Default::default(),
+            max_wals: 5,
         }
     }
 }

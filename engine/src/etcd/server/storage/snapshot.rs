@@ -30,6 +30,8 @@ pub struct Snapshots {
     pub count: u64,
     /// The number of entries that stay in the log before a snapshot (`--snapshot-catchup-entries`).
     pub catch_up_entries: u64,
+    /// `--max-wals`
+    pub(crate) max_wals: u64,
     /// The index of the last snapshot (etcd `snapi`).
     pub last: Index,
     /// True if the next snapshot is due at once, because the cluster version has fallen.
@@ -163,7 +165,9 @@ impl Storage<'_> {
         let old = self.snapshots.files.len().saturating_sub(MAX_SNAPSHOTS);
         paths.extend(self.snapshots.files.drain(..old));
         self.wal.release_to(index);
-        paths.extend(self.wal.purge(MAX_WALS));
+        if self.snapshots.max_wals > 0 {
+            paths.extend(self.wal.purge(self.snapshots.max_wals as usize));
+        }
         if paths.is_empty() {
             return;
         }
@@ -206,6 +210,3 @@ pub(crate) fn put_file_of(path: &str, data: Bytes, len: u64, ops: &mut Vec<DiskO
 const CUT_EVERY: Index = 100;
 /// etcd `--max-snapshots`.
 const MAX_SNAPSHOTS: usize = 5;
-
-/// etcd `--max-wals`.
-const MAX_WALS: usize = 5;

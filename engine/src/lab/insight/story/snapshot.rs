@@ -109,7 +109,7 @@ fn segments_go(builder: &mut Builder<'_>, taken: MomentId) -> Option<()> {
             count => text!("The {} oldest released segments are deleted.", count),
         };
         let text = text!(
-            "That only happens while there are more than five. etcd checks every 30 s; here it's done with the snapshot."
+            "That only happens while there are more than `--max-wals` of them, usually five. etcd checks every 30 s; here it's done with the snapshot."
         );
         builder.step(taken, Kind::Purged, [title, headline, text]);
     }

@@ -29,6 +29,7 @@ pub const FLAGS: &[Flag] = &[
     flag("snapshot-count", Takes::Text),
     flag("snapshot-catchup-entries", Takes::Text),
     flag("segment-size-bytes", Takes::Text),
+    flag("max-wals", Takes::Text),
     flag("max-size-per-msg", Takes::Text),
     flag("max-inflight-msgs", Takes::Text),
     flag("reads", Takes::OneOf(&READS)),
@@ -91,7 +92,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
         scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
     }
     scenario.upkeep = upkeep(&words)?;
-    scenario.flags = etcd_flags(&words);
+    scenario.flags = etcd_flags(&words)?;
     for rule in Rule::ALL {
         if let Some(on) = words.switch(rule.name()) {
             scenario.rules.set(rule, on);
@@ -174,9 +175,11 @@ fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
 }
 
 /// Returns the flags that go to etcd as they are. A release that doesn't have them refuses to start.
-fn etcd_flags(words: &Words) -> Vec<String> {
+fn etcd_flags(words: &Words) -> Result<Vec<String>, ArgError> {
     let learners = words.text("max-learners").map(|(count, _)| format!("max-learners={count}"));
-    learners.into_iter().chain(words.on("enable-v2").then(|| "enable-v2=true".into())).collect()
+    let v2 = words.on("enable-v2").then(|| "enable-v2=true".into());
+    let wals = read(words, "max-wals", max_wals)?.map(|count| format!("max-wals={count}"));
+    Ok([learners, v2, wals].into_iter().flatten().collect())
 }
 
 /// Parses the flags for what members do by themselves.
@@ -188,7 +191,8 @@ fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
     let hash_time = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
     Ok(Upkeep {
         // they are flags of each machine
-        limits: Default::default(),
+        limits: usual.limits,
+        max_wals: usual.max_wals,
         progress_interval: read(words, PROGRESS_INTERVAL, beat)?.unwrap_or(usual.progress_interval),
         auto_compaction: read(words, COMPACTION_RETENTION, retention)?
             .unwrap_or(usual.auto_compaction),
@@ -209,6 +213,11 @@ fn segment_bytes(text: &str) -> Result<u64, Wrong> {
         return Err((message, text!("write a size such as --segment-size-bytes=64000")));
     }
     Ok(bytes)
+}
+
+/// Parses the number of segments to keep; 0 keeps all.
+fn max_wals(text: &str) -> Result<u64, Wrong> {
+    if number(text)? == 0 { Ok(0) } else { at_least_one(text) }
 }
 
 /// Parses a period such as `10m`, or a number of hours; 0 keeps all revisions.

@@ -196,7 +196,11 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     (any::<u64>(), 1..=9u64, timings, rules, reads, snapshots, flow)
         .prop_map(|(seed, members, timings, rules, reads, snapshots, flow)| Scenario {
             release: crate::base::Release::ALL[seed as usize % 4],
-            flags: (seed % 5 == 0).then(|| "max-learners=2".into()).into_iter().collect(),
+            flags: match seed % 5 {
+                0 => vec!["max-learners=2".into()],
+                1 => vec![format!("max-wals={}", seed % 7)],
+                _ => Vec::new(),
+            },
             seed,
             members,
             timings,
@@ -209,6 +213,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
             max_inflight_msgs: flow.1,
             upkeep: Upkeep {
                 limits: Default::default(),
+                max_wals: Upkeep::default().max_wals,
                 auto_compaction: match seed % 3 {
                     0 => AutoCompaction::Off,
                     1 => AutoCompaction::Periodic(Time(seed % 1_000_000_007 + 1)),

@@ -28,6 +28,8 @@ pub struct Wal {
     /// The segments with lower numbers are released.
     pub locked: u64,
     pub segment_bytes: u64,
+    /// Released segments are deleted while there are more files than this. 0 keeps them all.
+    max_wals: u64,
 }
 
 /// One file of the WAL.
@@ -38,9 +40,6 @@ pub struct Segment {
     pub index: Index,
     pub bytes: u64,
 }
-
-/// etcd's default for `--max-wals`. It deletes released segments while it has more files than this.
-const MAX_WALS: usize = 5;
 
 /// What becomes of a segment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,7 +57,7 @@ impl Wal {
         match newer {
             0 => SegmentState::Written,
             _ if segment.seq >= self.locked => SegmentState::Needed,
-            MAX_WALS.. => SegmentState::Doomed,
+            _ if (1..=newer as u64).contains(&self.max_wals) => SegmentState::Doomed,
             _ => SegmentState::Released,
         }
     }
@@ -103,6 +102,7 @@ impl Reader<'_> {
             segments,
             locked: held.iter().find(|segment| segment.locked).map_or(0, |segment| segment.seq),
             segment_bytes: member.world.scenario().segment_bytes,
+            max_wals: member.at(Facet::Segments).machine.map_or(0, |it| it.max_wals()),
         })
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::{
     base::{MachineId, Release, Time, V3_5_16},
-    etcd::server::{ReadMode, Rules, Upkeep},
+    etcd::server::{ReadMode, Rules, Upkeep, WatchLimits},
 };
 
 /// The start of a world.
@@ -33,6 +33,8 @@ pub struct Scenario {
     pub max_size_per_msg: u64,
     /// The most `MsgApp`s with entries on their way to one follower (in etcd a constant, `maxInflightMsgs`). At least 1.
     pub max_inflight_msgs: u32,
+    /// How much a watch's client may leave unread.
+    pub watch_limits: WatchLimits,
     /// What the members do by themselves to maintain their stores.
     pub upkeep: Upkeep,
     /// Further flags of etcd for every member, such as `max-learners=2`.
@@ -57,6 +59,7 @@ impl Scenario {
             segment_bytes: 64_000,
             max_size_per_msg: 1 << 20,
             max_inflight_msgs: 512,
+            watch_limits: WatchLimits::default(),
             upkeep: Upkeep::default(),
             flags: Vec::new(),
         }

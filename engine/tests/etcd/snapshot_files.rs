@@ -75,6 +75,7 @@ fn start(files: &Files, ops: &mut Vec<DiskOp>) -> Result<(u64, i64), String> {
         snapshot_count: 10,
         snapshot_catch_up_entries: 2,
         segment_bytes: 64_000,
+        watch_limits: Default::default(),
         max_size_per_msg: 1 << 19,
         max_inflight_msgs: 512,
         upkeep: Upkeep::default(),

@@ -68,3 +68,31 @@ fn a_commit_of_large_values_that_is_cut_short_loses_nothing() {
         assert!(output.contains("owl..."), "{failpoint}: {output}");
     }
 }
+
+#[test]
+fn a_small_window_and_buffer_make_a_victim_of_the_fourth_event_and_lose_none() {
+    let mut timeline = after(
+        "cluster 1 --watch-window-bytes=1 --watch-buffer-responses=2; run 3s; \
+         c2: watch pet; c3: watch pet; run 1s; pause c3",
+    );
+    let pets = ["cat", "dog", "fox", "owl", "bee"];
+    let victims = pets.map(|pet| {
+        printed(&mut timeline, &format!("put pet {pet}"));
+        n1(&timeline).watches().watchable().victims().len()
+    });
+    assert_eq!(victims, [0, 0, 0, 1, 1]);
+
+    printed(&mut timeline, "resume c3; run 1s");
+    for client in [2, 3] {
+        let watch = timeline.world().client(client).and_then(|it| it.commands().next());
+        let output = watch.and_then(|(_, it)| it.printed()).expect("it's still watching").stdout();
+        assert_eq!(output, pets.map(|pet| format!("PUT\npet\n{pet}\n")).concat(), "c{client}");
+    }
+    assert!(timeline.violations().is_empty(), "{:?}", timeline.violations());
+
+    for flag in
+        ["--watch-window-bytes=0", "--watch-window-bytes=65536", "--watch-buffer-responses=0"]
+    {
+        assert!(printed(&mut timeline, &format!("cluster 1 {flag}")).contains("out of range"));
+    }
+}

@@ -74,6 +74,7 @@ fn config(files: &Files) -> ServerConfig {
         snapshot_count: usual.snapshot_count,
         snapshot_catch_up_entries: usual.catch_up_entries,
         segment_bytes: usual.segment_bytes,
+        watch_limits: usual.watch_limits,
         upkeep: Upkeep::default(),
     }
 }

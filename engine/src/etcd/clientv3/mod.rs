@@ -33,6 +33,8 @@ pub(crate) struct Cx<'a> {
     pub rules: Rules,
     /// etcdctl's default for `--command-timeout`.
     pub command_timeout: Time,
+    /// The window that the members assume for a stream.
+    pub window_bytes: u64,
     /// The release that the cluster began with.
     pub release: &'static Release,
     pub outside: &'a dyn Outside,

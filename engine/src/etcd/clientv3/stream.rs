@@ -15,7 +15,7 @@ use crate::{
             ProgramEvent,
             watching::{self, Watching},
         },
-        server::{Request, Response, watch::WINDOW},
+        server::{Request, Response},
         transport::Body,
     },
 };
@@ -67,7 +67,7 @@ impl Stream {
 impl Outstanding {
     /// gRPC sends a window update after a quarter of the window was read.
     pub(super) fn update_window(&mut self, cx: &mut Cx<'_>) {
-        if self.stream.read >= WINDOW as u64 / 4 && !self.is_stalled() {
+        if self.stream.read >= (cx.window_bytes / 4).max(1) && !self.is_stalled() {
             let bytes = std::mem::take(&mut self.stream.read);
             cx.send(self.member, Body::Window { id: self.on_wire(), bytes });
         }

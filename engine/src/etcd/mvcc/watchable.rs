@@ -74,6 +74,17 @@ pub struct Wish {
 }
 
 impl Watchable {
+    /// Creates one whose streams hold another number of responses than etcd's.
+    pub(crate) fn with_queue_max(queue_max: usize) -> Watchable {
+        let streams = WatchStreams { queue_max, ..WatchStreams::default() };
+        Watchable { streams, ..Watchable::default() }
+    }
+
+    /// Returns the number of responses that wait for a slow client before its watchers become victims.
+    pub fn queue_max(&self) -> usize {
+        self.streams.queue_max
+    }
+
     /// Opens a new stream to a client.
     pub fn open(&mut self) -> StreamId {
         self.last_stream += 1;

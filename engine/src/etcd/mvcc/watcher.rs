@@ -117,11 +117,19 @@ impl WatchStream {
 }
 
 /// All streams at one member.
-#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct WatchStreams {
     pub all: BTreeMap<StreamId, WatchStream>,
     /// The streams that have something to send. A stream may be in the list more than once.
     pub ready: Vec<StreamId>,
+    /// The number of responses that a stream's queue holds.
+    pub queue_max: usize,
+}
+
+impl Default for WatchStreams {
+    fn default() -> WatchStreams {
+        WatchStreams { all: BTreeMap::new(), ready: Vec::new(), queue_max: QUEUE_MAX }
+    }
 }
 
 impl WatchStreams {
@@ -144,7 +152,7 @@ impl WatchStreams {
     /// Adds a response to a stream. Returns false if there's no room.
     pub fn enqueue(&mut self, id: StreamId, response: WatcherResponse) -> bool {
         let Some(stream) = self.all.get_mut(&id) else { return true };
-        if stream.queue.len() >= QUEUE_MAX {
+        if stream.queue.len() >= self.queue_max {
             // Waiting for room would let one slow client hold up every write, and an endless queue
             // would let it fill the memory.
             return false;

@@ -108,6 +108,7 @@ pub use storage::snapshot_transfer::snapshot_time;
 pub use timeouts::Waiter;
 pub use token::{DiskToken, Timer, TimerToken, Write};
 pub use trace::Trace;
+pub use watch::WatchLimits;
 use {
     apply::{Reasons, applied::Applied},
     cx::Cx,

@@ -2,7 +2,7 @@
 //! one client.
 //!
 //! Responses wait in the stream's queue until the client has room for them. HTTP/2 allows only a
-//! limited number of bytes in flight ([`WINDOW`]), and the client reports when it has read them.
+//! limited number of bytes in flight ([`WatchLimits`]), and the client reports when it has read them.
 //! The store keeps track of the watchers and of the events that each has received ([`Watchable`]).
 //! This file adds the response headers, and the previous values of the keys if the client asked for
 //! them.
@@ -28,7 +28,7 @@ use crate::{
     etcd::mvcc::{
         Event, KeyRange, KeyValue, RangeOptions, Store, Watchable, Watched, Wish,
         watchable::ALL,
-        watcher::{StreamId, WatchError, Watcher, WatcherId, WatcherResponse},
+        watcher::{QUEUE_MAX, StreamId, WatchError, Watcher, WatcherId, WatcherResponse},
     },
 };
 use std::{
@@ -36,10 +36,28 @@ use std::{
     rc::Rc,
 };
 
+/// How much a client may leave unread before its watchers become victims. etcd has no flags for these. Smaller values show a victim
+/// after a few writes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct WatchLimits {
+    /// The bytes in flight to a client that hasn't read them yet. The response that uses them up is still sent whole. At least 1.
+    pub window_bytes: u64,
+    /// The responses that then wait in the member. At least 1.
+    pub buffer_responses: usize,
+}
+
+impl Default for WatchLimits {
+    fn default() -> WatchLimits {
+        WatchLimits { window_bytes: WINDOW_BYTES, buffer_responses: QUEUE_MAX }
+    }
+}
+
 /// All watch streams of a process.
-#[derive(Clone, Default, PartialEq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug)]
 pub struct Watches {
     watchable: Watchable,
+    /// The window of a new stream.
+    window_bytes: u64,
     streams: BTreeMap<StreamId, ServerStream>,
     /// The stream that belongs to each request.
     by_request: BTreeMap<(Peer, RequestId), StreamId>,
@@ -77,6 +95,17 @@ pub(super) struct WatchConfig<'a> {
 }
 
 impl Watches {
+    pub(super) fn new(limits: WatchLimits) -> Watches {
+        Watches {
+            watchable: Watchable::with_queue_max(limits.buffer_responses),
+            window_bytes: limits.window_bytes,
+            streams: BTreeMap::new(),
+            by_request: BTreeMap::new(),
+            sync: None,
+            victims: None,
+        }
+    }
+
     /// Returns the watchers of all streams.
     pub fn watchable(&self) -> &Watchable {
         &self.watchable
@@ -118,7 +147,7 @@ impl Watches {
             prev_kv: BTreeSet::new(),
             fragment: BTreeSet::new(),
             control: VecDeque::new(),
-            window: WINDOW,
+            window: self.window_bytes as i64,
         };
         self.streams.insert(id, stream);
         Ok(id)
@@ -401,8 +430,8 @@ fn fragments(whole: WatchResponse) -> Vec<WatchResponse> {
     parts
 }
 
-/// The maximum number of bytes in flight to a client that hasn't read them yet (HTTP/2's initial window).
-pub const WINDOW: i64 = 65_535;
+/// HTTP/2's initial window.
+const WINDOW_BYTES: u64 = 65_535;
 /// An estimate for the numeric fields.
 const FIELDS_BYTES: usize = 24;
 /// How often etcd's `syncWatchersLoop` runs.

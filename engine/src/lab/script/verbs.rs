@@ -183,7 +183,8 @@ verbs! {
          [--client-latency=T..T] \
          [--fsync=T..T] [--command-timeout=T] \
          [--snapshot-count=N] [--snapshot-catchup-entries=N] [--segment-size-bytes=BYTES] [--max-wals=N] \
-         [--max-size-per-msg=BYTES] [--max-inflight-msgs=N] [--reads=log|forward|read-index|lease] \
+         [--max-size-per-msg=BYTES] [--max-inflight-msgs=N] [--watch-window-bytes=BYTES] [--watch-buffer-responses=N] \
+         [--reads=log|forward|read-index|lease] \
          [--pre-vote=BOOL] [--check-quorum=BOOL] [--vote-lease=BOOL] [--commit-current-term=BOOL] \
          [--persist-before-answer=BOOL] [--read-index=BOOL] [--lease-full-ttl=BOOL] [--watch-catch-up=BOOL] \
          [--lock-fencing=BOOL] \

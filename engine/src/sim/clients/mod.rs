@@ -43,6 +43,7 @@ impl World {
             seed: self.scenario.seed,
             rules: self.rules,
             command_timeout: self.scenario.timings.command_timeout,
+            window_bytes: self.scenario.watch_limits.window_bytes,
             release: self.scenario.release,
             outside: &Members { machines: &self.machines, network: &self.network },
             out: &mut self.client_out,

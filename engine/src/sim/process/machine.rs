@@ -146,6 +146,7 @@ impl Machine {
                 max_inflight_msgs: scenario.max_inflight_msgs.max(1),
                 snapshot_catch_up_entries: scenario.catch_up_entries,
                 segment_bytes: scenario.segment_bytes.max(1),
+                watch_limits: scenario.watch_limits,
                 upkeep: scenario.upkeep,
                 max_learners: 1,
                 enable_v2: false,

@@ -16,6 +16,7 @@ use super::{
         snapshot_load::{Loaded, load},
     },
     trace,
+    watch::{WatchLimits, Watches},
 };
 use crate::{
     base::{Bytes, DiskOp, MachineId, NONE, NodeId, Release, Rng, Sink, Time},
@@ -84,6 +85,7 @@ pub struct ServerConfig {
     pub snapshot_catch_up_entries: u64,
     /// The size of a segment of the log (etcd `wal.SegmentSizeBytes`).
     pub segment_bytes: u64,
+    pub watch_limits: WatchLimits,
     pub upkeep: Upkeep,
     /// `--max-learners`
     pub max_learners: u64,
@@ -229,7 +231,7 @@ impl EtcdServer {
             forwards: Default::default(),
             moves: Default::default(),
             own: Default::default(),
-            watches: Default::default(),
+            watches: Watches::new(config.watch_limits),
             leases: Default::default(),
             compactions: Default::default(),
             compactor: Compactor::new(config.upkeep.auto_compaction, clock),

@@ -52,6 +52,7 @@ pub fn try_files(
         snapshot_count: u64::MAX,
         snapshot_catch_up_entries: 5_000,
         segment_bytes: SEGMENT_BYTES,
+        watch_limits: Default::default(),
         upkeep: Default::default(),
         max_learners: 1,
         enable_v2: false,

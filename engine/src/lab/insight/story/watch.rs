@@ -8,7 +8,7 @@ use super::{
 use crate::{
     base::{MachineId, Peer},
     etcd::{
-        mvcc::{Watcher, watcher::QUEUE_MAX},
+        mvcc::Watcher,
         server::{
             Trace, WatchCreateRequest,
             trace::{Apply, Watch},
@@ -206,8 +206,8 @@ fn falls_behind(builder: &mut Builder<'_>, client: ClientId, from: MomentId) -> 
     let title = text!("The buffer is full");
     let headline = text!("The buffer for c{} is full.", client);
     let text = text!(
-        "It holds {} responses. The next event doesn't fit, and a write can't wait for the client to read.",
-        QUEUE_MAX
+        "It holds {} {response|responses}. The next event doesn't fit, and a write can't wait for the client to read.",
+        builder.timeline.scenario().watch_limits.buffer_responses
     );
     builder.step(moment, Kind::Full, [title, headline, text]);
     let title = text!("A victim");

@@ -8,7 +8,7 @@ use crate::{
     },
     etcd::{
         etcdctl::{ArgError, Flag, Takes, Words, Wrong, flag, parse::value::span},
-        server::Quota,
+        server::{Quota, WatchLimits},
         wal::segment::SEGMENT_BYTES,
     },
     sim::{AutoCompaction, ReadMode, Rule, Scenario, Upkeep, process::flags::split},
@@ -32,6 +32,8 @@ pub const FLAGS: &[Flag] = &[
     flag("max-wals", Takes::Text),
     flag("max-size-per-msg", Takes::Text),
     flag("max-inflight-msgs", Takes::Text),
+    flag(WATCH_WINDOW, Takes::Text),
+    flag(WATCH_BUFFER, Takes::Text),
     flag("reads", Takes::OneOf(&READS)),
     flag("pre-vote", Takes::Bool),
     flag("check-quorum", Takes::Bool),
@@ -68,6 +70,9 @@ const CHECK_TIME: &str = "experimental-corrupt-check-time";
 const COMPACT_CHECK: &str = "experimental-compact-hash-check-enabled";
 const COMPACT_CHECK_TIME: &str = "experimental-compact-hash-check-time";
 
+const WATCH_WINDOW: &str = "watch-window-bytes";
+const WATCH_BUFFER: &str = "watch-buffer-responses";
+
 /// The ways to serve a linearizable read.
 pub const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
 
@@ -91,6 +96,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
     if let Some(messages) = read(&words, "max-inflight-msgs", at_least_one)? {
         scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
     }
+    scenario.watch_limits = watch_limits(&words)?;
     scenario.upkeep = upkeep(&words)?;
     scenario.flags = etcd_flags(&words)?;
     for rule in Rule::ALL {
@@ -151,6 +157,8 @@ fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
         ("segment-size-bytes", scenario.segment_bytes.to_string()),
         ("max-size-per-msg", scenario.max_size_per_msg.to_string()),
         ("max-inflight-msgs", scenario.max_inflight_msgs.to_string()),
+        (WATCH_WINDOW, scenario.watch_limits.window_bytes.to_string()),
+        (WATCH_BUFFER, scenario.watch_limits.buffer_responses.to_string()),
         ("reads", scenario.reads.name().to_string()),
     ];
     let mut compacts = |mode: &str, retention| {
@@ -180,6 +188,17 @@ fn etcd_flags(words: &Words) -> Result<Vec<String>, ArgError> {
     let v2 = words.on("enable-v2").then(|| "enable-v2=true".into());
     let wals = read(words, "max-wals", max_wals)?.map(|count| format!("max-wals={count}"));
     Ok([learners, v2, wals].into_iter().flatten().collect())
+}
+
+/// Parses the flags that scale down what a watch's client may leave unread.
+fn watch_limits(words: &Words) -> Result<WatchLimits, ArgError> {
+    let real = WatchLimits::default();
+    let window = read(words, WATCH_WINDOW, |text| one_to(real.window_bytes, text))?;
+    let buffer = read(words, WATCH_BUFFER, |text| one_to(real.buffer_responses as u64, text))?;
+    Ok(WatchLimits {
+        window_bytes: window.unwrap_or(real.window_bytes),
+        buffer_responses: buffer.map_or(real.buffer_responses, |count| count as usize),
+    })
 }
 
 /// Parses the flags for what members do by themselves.
@@ -333,9 +352,13 @@ fn snapshot_count(text: &str) -> Result<u64, Wrong> {
 }
 
 fn at_least_one(text: &str) -> Result<u64, Wrong> {
+    one_to(ENTRIES_MAX, text)
+}
+
+fn one_to(most: u64, text: &str) -> Result<u64, Wrong> {
     match number(text)? {
-        n if (1..=ENTRIES_MAX).contains(&n) => Ok(n),
-        n => Err((text!("{} is out of range", n), text!("write 1 to {}", ENTRIES_MAX))),
+        n if (1..=most).contains(&n) => Ok(n),
+        n => Err((text!("{} is out of range", n), text!("write 1 to {}", most))),
     }
 }
 

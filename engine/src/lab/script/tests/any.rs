@@ -211,6 +211,10 @@ fn scenario() -> impl Strategy<Value = Scenario> {
             segment_bytes: seed % 64_000_000 + 1,
             max_size_per_msg: flow.0,
             max_inflight_msgs: flow.1,
+            watch_limits: crate::etcd::server::WatchLimits {
+                window_bytes: seed % 65_535 + 1,
+                buffer_responses: (seed % 128 + 1) as usize,
+            },
             upkeep: Upkeep {
                 limits: Default::default(),
                 max_wals: Upkeep::default().max_wals,

@@ -201,7 +201,7 @@ fn after_report(report: &Report, headline: &Headline) -> Option<Shortcut> {
 fn after_watcher(&Watcher { client, member, state }: &Watcher) -> Option<Shortcut> {
     match state {
         WatcherState::Unsynced { .. } => Some(Shortcut::CatchUp),
-        WatcherState::Unread => Some(Shortcut::FillBuffer(client, member)),
+        WatcherState::Unread(_) => Some(Shortcut::FillBuffer(client, member)),
         WatcherState::Victim => Some(Shortcut::ReadAgain(client)),
         WatcherState::Synced { .. }
         | WatcherState::FromNow { .. }

@@ -13,7 +13,7 @@ use engine::{
     base::MachineId,
     etcd::{
         mvcc::watcher::WatcherId,
-        server::{EtcdServer, WatchRequest, WatchSay},
+        server::{EtcdServer, WatchLimits, WatchRequest, WatchSay},
     },
     sim::{Client, ClientId, Machine, MomentId, Peer, World},
 };
@@ -41,7 +41,7 @@ pub enum WatcherState {
         start: i64,
     },
     /// It's synced although its client doesn't read, because the buffers have room.
-    Unread,
+    Unread(WatchLimits),
     /// It's synced with a member that doesn't hear the leader, and whose store is behind.
     Stranded {
         revision: i64,
@@ -159,7 +159,7 @@ fn read(world: &World, member: MachineId, id: WatcherId) -> Option<Watcher> {
     } else if !all.synced().contains(id) {
         return None; // a compaction has ended it, and its client is about to hear that
     } else if world.client(client)?.is_paused() {
-        WatcherState::Unread
+        WatcherState::Unread(world.scenario().watch_limits)
     } else if is_behind() && leader(world).is_some_and(|leader| !hears(world, machine, leader)) {
         WatcherState::Stranded { revision, is_frozen: machine.is_paused() }
     } else if next > revision + 1 {

@@ -23,7 +23,7 @@ use crate::{
 };
 use engine::{
     base::MachineId,
-    etcd::{mvcc::watcher::QUEUE_MAX, server::RpcError},
+    etcd::server::RpcError,
     lab::script::TERMINAL,
     lab::{insight::fate::Fate, script::commands::path},
     sim::ClientError,
@@ -502,7 +502,10 @@ impl Speaker<'_> {
             WatcherState::FromNow { start, oldest } => {
                 say(text.synced(client), text.no_past_more(start, oldest))
             }
-            WatcherState::Unread => say(text.unread(client), text.unread_more(QUEUE_MAX)),
+            WatcherState::Unread(limits) => say(
+                text.unread(client),
+                text.unread_more(limits.window_bytes, limits.buffer_responses),
+            ),
             WatcherState::Stranded { revision, is_frozen: true } => {
                 say(text.stranded(client), text.frozen_more(member, revision))
             }

@@ -226,7 +226,7 @@ pub(super) fn watcher(timeline: &Timeline, Watcher { client, member, state }: Wa
         WatcherState::Unsynced { next, revision: said } => {
             all.unsynced().contains(id) && (next, said) == (watcher.min_revision, revision)
         }
-        WatcherState::Unread => all.synced().contains(id) && is_paused,
+        WatcherState::Unread(_) => all.synced().contains(id) && is_paused,
         WatcherState::Stranded { revision: said, .. } =>
             all.synced().contains(id) && said == revision,
         WatcherState::Early { start } => start == watcher.min_revision && start > revision,

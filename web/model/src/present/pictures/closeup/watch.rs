@@ -52,6 +52,7 @@ pub struct WatcherRow {
     pub next: i64,
     /// Messages that the client hasn't taken yet, for all watchers on the same stream.
     pub queued: usize,
+    pub queue_max: usize,
 }
 
 /// Characters of a key that are shown.
@@ -96,6 +97,7 @@ pub fn watchers(server: &EtcdServer) -> Vec<WatcherRow> {
         group: Group::of(server, id),
         next: next(Group::of(server, id), watcher),
         queued: queued(watcher),
+        queue_max: watchable.queue_max(),
     };
     watchable.watchers().map(row).collect()
 }

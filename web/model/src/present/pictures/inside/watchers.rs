@@ -102,6 +102,7 @@ pub struct Stream {
     pub is_unread: bool,
     /// The responses that wait in the member.
     pub buffered: usize,
+    pub buffer_max: usize,
     pub events: Vec<Event>,
 }
 
@@ -133,8 +134,9 @@ impl Reader<'_> {
         let buffer =
             self.member.at(Facet::Buffer).server()?.watches().watchable().stream(watcher.stream);
         let buffered = buffer.map_or(0, |stream| stream.queue.len());
+        let buffer_max = server.watches().watchable().queue_max();
         let is_unread = state.is_paused() || state.requests.values().any(|it| it.is_stalled());
-        Some(Stream { client, is_unread, buffered, events: events.collect() })
+        Some(Stream { client, is_unread, buffered, buffer_max, events: events.collect() })
     }
 }
 

@@ -10,8 +10,8 @@ use crate::state::lab::{
 use engine::{
     base::{MachineId, Time},
     etcd::{
-        mvcc::watcher::{QUEUE_MAX, Watched},
-        server::{EtcdServer, membership::HEALTH_INTERVAL, watch::WINDOW},
+        mvcc::watcher::Watched,
+        server::{EtcdServer, WatchLimits, membership::HEALTH_INTERVAL},
     },
     lab::script::Command,
     sim::{ClientId, Peer, World},
@@ -147,8 +147,9 @@ impl Lab {
         // the connection holds so many bytes, and the buffer so many responses
         let flags = format!(" --endpoints={member}");
         let put = |value: &str| command_line("request c1 put", &[word(&key), value.into()], &flags);
-        let large = put(&format!("$(printf %0{WINDOW}d 0)"));
-        let each = (QUEUE_MAX as u64).div_ceil(FILLING_ROUNDS);
+        let WatchLimits { window_bytes, buffer_responses } = self.timeline.scenario().watch_limits;
+        let large = put(&format!("$(printf %0{window_bytes}d 0)"));
+        let each = (buffer_responses as u64).div_ceil(FILLING_ROUNDS);
         let round =
             format!("for j in {{1..{each}}}; do {}; done; sleep {ROUND_SECONDS}", put("$i.$j"));
         let line = format!(

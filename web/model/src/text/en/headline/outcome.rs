@@ -349,9 +349,9 @@ words! {
         early_more(member: MachineId, start: i64):
             "It starts at revision {start}, which {member}’s store hasn’t reached.";
         unread(client: ClientId): "c{client} isn’t reading, but its watcher is still synced.";
-        unread_more(slots: usize):
-            "There’s room for unread events: the connection’s 64 KiB, and then a buffer of \
-                {slots} slots.";
+        unread_more(bytes: u64, slots: usize):
+            "There’s room for unread events: the connection’s {bytes}-byte window, and then a \
+                {slots}-slot buffer.";
         stranded(client: ClientId): "c{client}’s watcher is at a member that’s behind.";
         stranded_more(member: MachineId, revision: i64):
             "It’s synced with {member}, but {member} doesn’t hear the leader, and its store is \

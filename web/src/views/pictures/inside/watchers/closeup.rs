@@ -7,10 +7,7 @@ use crate::views::pictures::{
 };
 use engine::{
     etcd::{
-        mvcc::{
-            Row,
-            watcher::{QUEUE_MAX, Watched},
-        },
+        mvcc::{Row, watcher::Watched},
         server::EtcdServer,
     },
     sim::Machine,
@@ -467,19 +464,19 @@ fn name(out: &mut CloseUpBuilder, watcher: &WatcherRow, mut frame: Rect) {
 
 fn queue(out: &mut CloseUpBuilder, watcher: &WatcherRow, frame: Rect) {
     let text = &out.words.closeup;
-    let is_full = watcher.queued >= QUEUE_MAX;
+    let is_full = watcher.queued >= watcher.queue_max;
 
     out.gauge(
         Gauge::Queue(watcher.id),
         frame.row(0, 2),
-        (watcher.queued as u64, QUEUE_MAX as u64),
+        (watcher.queued as u64, watcher.queue_max as u64),
         if is_full { Hue::Alarm } else { Hue::Ink },
     );
     let state = match watcher.queued {
         _ if is_full => Text::words(out.words.inside.full).bold().tone(Tone::Alarm),
 
         0 => Text::note(out.words.inside.empty),
-        count => Text::note(text.part_of(count, QUEUE_MAX)),
+        count => Text::note(text.part_of(count, watcher.queue_max)),
     };
     let name = format!("queue {:?}", watcher.id);
     out.add(out.label(name, [state], frame.row(1, 2), Anchor::Start).changes(Beat::Store));

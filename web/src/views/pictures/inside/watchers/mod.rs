@@ -10,7 +10,6 @@ use super::{
     layout::{Detail, Heights},
 };
 use crate::views::pictures::parts::blue_if;
-use engine::etcd::mvcc::watcher::QUEUE_MAX;
 use model::{
     present::pictures::{closeup::watch::Group, inside::watchers::Stream, parts::staging::CardId},
     scene::{
@@ -158,7 +157,7 @@ impl Drawing<'_> {
                 Gauge::Buffer,
                 scale.span(line),
                 stream.buffered as u64,
-                QUEUE_MAX as u64,
+                stream.buffer_max as u64,
             );
         }
         self.line_name(scene, Inner::Recipient, &text.sent_to(stream.client), scale, line);
@@ -192,7 +191,9 @@ impl Drawing<'_> {
         let text = &self.painter.words.inside;
         let mut facts = Vec::new();
         if let Some(stream) = &self.inside.stream {
-            facts.extend((stream.buffered > 0).then(|| text.buffer(stream.buffered, QUEUE_MAX)));
+            facts.extend(
+                (stream.buffered > 0).then(|| text.buffer(stream.buffered, stream.buffer_max)),
+            );
             if stream.is_unread {
                 facts.push(text.not_reading(stream.client));
             } else if stream.events.iter().any(|event| !event.has_arrived) {

@@ -96,3 +96,30 @@ fn a_small_window_and_buffer_make_a_victim_of_the_fourth_event_and_lose_none() {
         assert!(printed(&mut timeline, &format!("cluster 1 {flag}")).contains("out of range"));
     }
 }
+
+#[test]
+fn a_worker_with_a_key_and_a_value_writes_them_once() {
+    for (freeze, is_fenced, last, exit_code) in
+        [("1500ms", false, "dog", 0), ("6s", false, "cat", 0), ("6s", true, "dog", 1)]
+    {
+        let mut timeline = after(&format!(
+            "cluster 3 --lock-fencing={is_fenced}; run 3s; put pet owl; \
+             c2: work job pet cat --ttl=3; c3: work job pet dog --ttl=3; pause c2; run {freeze}"
+        ));
+        printed(&mut timeline, "resume c2; run 5s");
+        let context = format!("frozen for {freeze}, fenced: {is_fenced}");
+        assert_eq!(printed(&mut timeline, "get pet --print-value-only"), last, "{context}");
+        assert_eq!(printed(&mut timeline, "get job --prefix"), "", "{context}");
+        assert_eq!(timeline.violations().len(), usize::from(last == "cat"), "{context}");
+        let end = timeline.world().client(2).and_then(|it| it.last_printed());
+        assert_eq!(end.map(|it| it.code), Some(exit_code), "{context}");
+    }
+}
+
+#[test]
+fn workers_that_write_different_keys_under_one_lock_lose_nothing() {
+    let mut timeline = after("cluster 3; run 3s; c2: work job a 1; c3: work job b 2; run 4s");
+    assert_eq!(printed(&mut timeline, "get a c"), "a\n1\nb\n2");
+    assert!(printed(&mut timeline, "work job pet").contains("VALUE is missing"));
+    assert!(printed(&mut timeline, "work job '' cat").contains("a key can't be empty"));
+}

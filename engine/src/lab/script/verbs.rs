@@ -217,8 +217,9 @@ verbs! {
         "send requests at a steady rate, then report how long they took; request c2 load … doesn't wait for the result";
         "load 50/s put --for=2s";
     Faults "work";
-        "LOCK [--ttl=SECONDS] [--takes=TIME]";
-        "take a lock, do some work, count it in the key LOCK-done, and repeat; several clients take turns";
+        "LOCK [KEY VALUE] [--ttl=SECONDS] [--takes=TIME]";
+        "take a lock, do some work, count it in the key LOCK-done, and repeat; with KEY and VALUE, write those once instead; \
+         several clients take turns";
         "work job --takes=2s";
     Faults "register";
         "SERVICE ADDRESS [--ttl=SECONDS]";

@@ -1,17 +1,18 @@
-//! What clients do that work under a lock: each one reads the last number, and writes the next one. If a client overwrites a
-//! number that it hasn't read, it no longer had the lock, and another client's work is lost.
+//! What clients do that work under a lock: each one reads a key, and then writes it. If a client overwrites a
+//! value that it hasn't read, it no longer had the lock, and another client's work is lost.
 
 use super::{Found, Property, broken};
 use crate::{
+    base::{Bytes, quote::lossy},
     etcd::etcdctl::{Program, Written},
     sim::{ClientId, World},
 };
 use std::collections::BTreeMap;
 
-/// What was written under each lock, by revision.
+/// What was written under each lock to each key, by revision.
 #[derive(Clone, Debug, Default)]
 pub struct Work {
-    written: BTreeMap<String, BTreeMap<i64, (ClientId, Written)>>,
+    written: BTreeMap<(String, Bytes), BTreeMap<i64, (ClientId, Written)>>,
 }
 
 impl Work {
@@ -20,7 +21,7 @@ impl Work {
         let Some(state) = world.client(client) else { return };
         let programs = state.commands().filter_map(|(_, running)| running.program());
         for new in programs.filter_map(Program::written) {
-            let all = self.written.entry(new.lock.clone()).or_default();
+            let all = self.written.entry((new.lock.clone(), new.key.clone())).or_default();
             if all.contains_key(&new.revision) {
                 continue;
             }
@@ -33,14 +34,14 @@ impl Work {
                 if let Some((revision, (other, lost))) = unread {
                     broken(found, Property::LockedWork, || {
                         text!(
-                            "c{} read the count of {} at revision {}, then wrote {} at revision {} and overwrote the \
+                            "c{} read {} at revision {}, then wrote {} at revision {} and overwrote the \
                              {} that c{} had written at revision {}",
                             by,
-                            written.lock,
+                            lossy(&written.key),
                             written.read,
-                            written.number,
+                            written.value,
                             written.revision,
-                            lost.number,
+                            lost.value,
                             other,
                             revision
                         )

@@ -39,9 +39,9 @@ pub enum Task {
     Campaign { name: String, proposal: String, lease: LeaseId },
     /// Prints the leader of an election.
     Observe { name: String },
-    /// Repeats a piece of work, each time while holding the lock. `takes` is how long one piece takes. etcdctl has no
-    /// such command.
-    Work { lock: String, ttl: i64, takes: Time },
+    /// Repeats a piece of work, each time while holding the lock. `takes` is how long one piece takes. With a key and a
+    /// value to `put`, that's the only piece. etcdctl has no such command.
+    Work { lock: String, ttl: i64, takes: Time, put: Option<(Bytes, Bytes)> },
     /// Registers an address under a service's name for as long as the program lives. etcdctl has no such command
     /// either.
     Register { service: String, address: String, ttl: i64 },

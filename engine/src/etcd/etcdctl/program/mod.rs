@@ -193,7 +193,9 @@ impl Program {
             Task::Mirror { from, to } => Part::Mirror(mirror::Mirror::new(from, to)),
             Task::Example { example, me } => Part::Example(Box::new(Running::new(example, me))),
             Task::Observe { name } => Part::Observe(election::Observe::new(name)),
-            Task::Work { lock, ttl, takes } => Part::Work(worker::Worker::new(lock, ttl, takes)),
+            Task::Work { lock, ttl, takes, put } => {
+                Part::Work(worker::Worker::new(lock, ttl, takes, put))
+            }
             Task::Register { service, address, ttl } => {
                 Part::Register(service::Service::new(service, address, ttl))
             }
@@ -262,7 +264,7 @@ impl Program {
         }
     }
 
-    /// For a program that works under a lock: the last number that it wrote while it believed that it held the lock.
+    /// For a program that works under a lock: its last write while it believed that it held the lock.
     pub fn written(&self) -> Option<&Written> {
         if let Part::Work(worker) = &self.part { worker.written() } else { None }
     }

@@ -1,5 +1,5 @@
 //! `work`: one of several workers that take turns. Each worker takes a lock, reads a number, works for a while,
-//! writes the next number and releases the lock.
+//! writes the next number and releases the lock. A worker with a key and a value writes those instead, and then ends.
 //!
 //! A worker that is paused during its work may have lost the lock when it continues, without knowing it. Its write
 //! must then fail, so the write has a condition: the worker's key under the lock still exists
@@ -13,9 +13,9 @@ use super::{
     step, txn,
 };
 use crate::{
-    base::{Bytes, Time},
+    base::{Bytes, Time, quote::lossy},
     etcd::{
-        etcdctl::parse::kv::one,
+        etcdctl::{exit::EXIT_ERROR, parse::kv::one},
         lease::LeaseId,
         server::{Request, RequestOp, Response, Rule},
     },
@@ -25,6 +25,8 @@ use crate::{
 pub(super) struct Worker {
     name: String,
     takes: Time,
+    /// The key and the value to write once. Without them, the worker counts.
+    put: Option<(Bytes, Bytes)>,
     session: Session,
     mutex: Mutex,
     stage: WorkerStage,
@@ -47,15 +49,19 @@ enum WorkerStage {
     Writes,
     Unlocks,
     Rests,
-    /// After Ctrl+C: my key is being deleted.
-    Leaves,
+    /// My key is being deleted. After that, the program ends with this exit code.
+    Leaves {
+        code: u8,
+    },
 }
 
-/// A number that a worker wrote while it believed that it held a lock.
+/// What a worker wrote while it believed that it held a lock.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Written {
     pub lock: String,
-    pub number: u64,
+    pub key: Bytes,
+    /// The number or the value, as a sentence shows it.
+    pub value: String,
     /// The revision of the value that the worker read before; 0 if there was none.
     pub read: i64,
     pub revision: i64,
@@ -66,24 +72,26 @@ pub struct Written {
 #[non_exhaustive]
 pub struct Claim {
     pub lease: LeaseId,
-    /// The key of the number.
-    pub counter: Bytes,
+    /// The key that it writes.
+    pub key: Bytes,
+    /// True if it counts in that key, and takes a missing count for 0.
+    pub counts: bool,
     /// The number that it has read, from then until its write is answered.
     pub read: Option<u64>,
 }
 
 impl Worker {
-    pub fn new(name: String, ttl: i64, takes: Time) -> Worker {
+    pub fn new(name: String, ttl: i64, takes: Time, put: Option<(Bytes, Bytes)>) -> Worker {
         let (session, mutex) = (Session::new(ttl, 0), Mutex::new(&name, 0));
         let (found, written) = (Counter::default(), None);
-        Worker { name, takes, session, mutex, stage: WorkerStage::Locks, found, written }
+        Worker { name, takes, put, session, mutex, stage: WorkerStage::Locks, found, written }
     }
 
     pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         self.session.start(now)
     }
 
-    /// Returns the last number that this worker wrote.
+    /// Returns this worker's last write.
     pub fn written(&self) -> Option<&Written> {
         self.written.as_ref()
     }
@@ -93,7 +101,7 @@ impl Worker {
         self.mutex.candidacy(match self.stage {
             Locks => CandidacyStage::Waiting,
             Reads | Works | Writes => CandidacyStage::Holding,
-            Unlocks | Rests | Leaves => CandidacyStage::Released,
+            Unlocks | Rests | Leaves { .. } => CandidacyStage::Released,
         })
     }
 
@@ -101,8 +109,9 @@ impl Worker {
         let has_read = matches!(self.stage, WorkerStage::Works | WorkerStage::Writes);
         Claim {
             lease: self.session.lease,
-            counter: self.key(),
-            read: has_read.then_some(self.found.number),
+            key: self.key(),
+            counts: self.put.is_none(),
+            read: (has_read && self.put.is_none()).then_some(self.found.number),
         }
     }
 
@@ -112,7 +121,7 @@ impl Worker {
             Event::Failed(_) => self.restart(),
             // the answer to the current write shows whether the write succeeded
             Event::Done(effects)
-                if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves) =>
+                if matches!(self.stage, WorkerStage::Writes | WorkerStage::Leaves { .. }) =>
             {
                 effects
             }
@@ -141,11 +150,11 @@ impl Worker {
 
     fn react(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
         match (self.stage, &event) {
-            (WorkerStage::Leaves, ProgramEvent::Answer(Tag::Step, _)) => out.end(0),
-            (WorkerStage::Leaves, _) => Vec::new(),
+            (WorkerStage::Leaves { code }, ProgramEvent::Answer(Tag::Step, _)) => out.end(code),
+            (WorkerStage::Leaves { .. }, _) => Vec::new(),
             (_, ProgramEvent::Interrupted) if self.session.lease == 0 => out.end(0),
             (stage, ProgramEvent::Interrupted) => {
-                self.stage = WorkerStage::Leaves;
+                self.stage = WorkerStage::Leaves { code: 0 };
                 if stage == WorkerStage::Locks { self.mutex.give_up() } else { self.mutex.unlock() }
             }
             (WorkerStage::Rests, ProgramEvent::Woken(Tag::Step)) => match self.session.lease {
@@ -168,7 +177,10 @@ impl Worker {
                 self.found.number = kv.and_then(|kv| number(&kv.value)).unwrap_or(0);
                 self.found.revision = kv.map_or(0, |kv| kv.mod_revision);
                 let (there, fence) = (self.found.number, self.mutex.revision());
-                out.note(text!("locked at revision {}; {} done so far", fence, there));
+                out.note(match self.put {
+                    Some(_) => text!("locked at revision {}", fence),
+                    None => text!("locked at revision {}; {} done so far", fence, there),
+                });
                 self.stage = WorkerStage::Works;
                 vec![ClientEffect::Wake(Tag::Step, self.takes)]
             }
@@ -188,13 +200,23 @@ impl Worker {
         }
     }
 
-    /// Returns the key of the number. It's next to the lock's own keys, not among them.
+    /// Returns the key to write. That of the number is next to the lock's own keys, not among them.
     fn key(&self) -> Bytes {
-        Bytes::from(format!("{}-done", self.name).as_str())
+        match &self.put {
+            Some((key, _)) => key.clone(),
+            None => format!("{}-done", self.name).as_str().into(),
+        }
+    }
+
+    fn value(&self) -> Bytes {
+        match &self.put {
+            Some((_, value)) => value.clone(),
+            None => self.found.number.saturating_add(1).to_string().as_str().into(),
+        }
     }
 
     fn write(&self, fenced: bool) -> Request {
-        let put = put(self.key(), (self.found.number + 1).to_string().as_str());
+        let put = put(self.key(), self.value());
         match fenced {
             true => txn(vec![self.mutex.is_owner()], vec![RequestOp::Put(put)]),
             false => Request::Put(put),
@@ -206,22 +228,27 @@ impl Worker {
         answer: &Result<&Response, String>,
         out: &mut Out<'_>,
     ) -> Vec<ClientEffect> {
-        let number = self.found.number + 1;
-        match answer {
+        let value = lossy(&self.value());
+        let code = match answer {
             Ok(Response::Txn(done)) if !done.succeeded => {
-                out.note(text!("{} is refused: the lock isn't mine any more", number));
+                out.note(text!("{} is refused: the lock isn't mine any more", value));
+                EXIT_ERROR
             }
             Ok(response) => {
-                let (lock, revision) = (self.name.clone(), response.header().revision);
-                self.written = Some(Written { lock, number, read: self.found.revision, revision });
-                out.note(text!("{} is written", number));
+                out.note(text!("{} is written", value));
+                let (lock, key, revision) =
+                    (self.name.clone(), self.key(), response.header().revision);
+                self.written =
+                    Some(Written { lock, key, value, read: self.found.revision, revision });
+                0
             }
             Err(error) => {
-                out.note(text!("can't tell whether {} was written: {}", number, error));
+                out.note(text!("can't tell whether {} was written: {}", value, error));
                 return self.restart();
             }
-        }
-        self.stage = WorkerStage::Unlocks;
+        };
+        self.stage =
+            if self.put.is_some() { WorkerStage::Leaves { code } } else { WorkerStage::Unlocks };
         self.mutex.unlock()
     }
 }

@@ -26,10 +26,19 @@ impl Args<'_> {
     pub(crate) fn work(&mut self, client: ClientId) -> Result<Command, ParseError> {
         self.at += 1;
         let words = self.words(WORK)?;
-        self.at_most(1, &words)?;
+        self.at_most(3, &words)?;
         let lock = self.positional(&words, 0, "LOCK")?;
+        let put = match &words.words[1..] {
+            [] => None,
+            [(at, key), ..] if key.is_empty() => {
+                let wrong = (text!("a key can't be empty"), text!("write work job pet cat"));
+                return Err(self.wrong_at(*at, wrong));
+            }
+            [_] => return Err(self.missing("VALUE")),
+            [(_, key), (_, value), ..] => Some((key.as_slice().into(), value.as_slice().into())),
+        };
         let takes = self.flag(&words, "takes", bounded)?.unwrap_or(TAKES);
-        let task = Task::Work { lock, ttl: self.ttl(&words)?, takes };
+        let task = Task::Work { lock, ttl: self.ttl(&words)?, takes, put };
         Ok(Command::Call { client, call: Box::new(Call::of_program("work", &self.rest(), task)) })
     }
 

@@ -88,8 +88,8 @@ impl Canvas<'_> {
     /// Returns the wordings of a card's small line: its line of Go, its plan, or its command.
     pub(super) fn small_line(&self, program: &ProgramView) -> Vec<Text> {
         let text = &self.words.programs;
-        if let Some((_, Some(read))) = program.belief.as_ref().and_then(|it| it.counter.as_ref()) {
-            return vec![Text::note(text.plan(*read, read + 1))];
+        if let Some(read) = program.belief.as_ref().and_then(|it| it.work.as_ref()?.read) {
+            return vec![Text::note(text.plan(read, read + 1))];
         }
 
         let has_heard =

@@ -6,7 +6,7 @@ use engine::{
     etcd::{
         etcdctl::{
             example::{Example, Recipe, Side},
-            program::{Candidacy, CandidacyStage, Program},
+            program::{Candidacy, CandidacyStage, Claim, Program},
         },
         mvcc::Store,
     },
@@ -28,8 +28,8 @@ pub struct Belief {
     pub code: &'static str,
     /// The key that has its lease.
     pub own_key: Option<Bytes>,
-    /// For a worker: the key of the count, and the number that it has read there.
-    pub counter: Option<(Bytes, Option<u64>)>,
+    /// For a worker: the key that it writes, and what it has read there.
+    pub work: Option<Claim>,
     /// For a cache: what etcd has instead.
     pub stored: Option<Text>,
 }
@@ -58,7 +58,7 @@ impl Belief {
                         note: if client.is_paused() { Text::default() } else { seen.note },
                         code: seen.line.code(),
                         own_key: (state.lease != 0).then(|| state.own_key()),
-                        counter: None,
+                        work: None,
                         stored: (seen.example.recipe == Recipe::Cache).then_some(seen.holds),
                     });
                 }
@@ -91,7 +91,7 @@ impl Belief {
             note: Text::default(),
             code: "",
             own_key: Some(key),
-            counter: program.claim().map(|claim| (claim.counter, claim.read)),
+            work: program.claim(),
             stored: None,
         }
     }

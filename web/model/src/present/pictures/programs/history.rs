@@ -183,10 +183,11 @@ impl ClientHistory {
                 present.push((subject, belief.sentence, belief.is_wrong));
             }
             present.extend(belief.stored.map(|stored| (LaneSubject::Store, stored, false)));
-            if let Some(((key, _), store)) = belief.counter.zip(store) {
-                // a worker takes a missing count for 0
-                let count = value_of(store, &key).map_or("0".into(), |kv| label::value(&kv.value));
-                present.push((LaneSubject::Key(key), count.into(), false));
+            if let Some((work, store)) = belief.work.zip(store) {
+                let value = value_of(store, &work.key).map(|kv| label::value(&kv.value));
+                let value = value.or_else(|| work.counts.then(|| "0".into()));
+                present
+                    .extend(value.map(|value| (LaneSubject::Key(work.key), value.into(), false)));
             }
         }
 

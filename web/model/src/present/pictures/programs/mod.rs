@@ -93,7 +93,7 @@ impl ProgramsView {
 
         let shown = || cards.iter().flat_map(|card| &card.programs);
         let of_beliefs = shown().filter_map(|it| it.belief.as_ref()).flat_map(|belief| {
-            belief.own_key.iter().chain(belief.counter.as_ref().map(|(counter, _)| counter))
+            belief.own_key.iter().chain(belief.work.as_ref().map(|work| &work.key))
         });
         // under a load, the newest keys are enough
         let of_news =

@@ -3,6 +3,7 @@
 mod corruption;
 mod data_dir;
 mod data_dir_answers;
+mod deletions;
 mod etcdctl_releases;
 mod fixes;
 mod found_disks;
@@ -11,6 +12,7 @@ mod limits;
 mod ranges;
 mod reads;
 mod room;
+mod sessions;
 mod snapshot_files;
 mod snapshots;
 mod timers;

@@ -6,6 +6,8 @@ mod failpoints;
 mod faults;
 mod linearizable;
 mod links;
+mod pauses;
+mod settings;
 mod slow_disks;
 mod spans;
 mod steady;

@@ -169,7 +169,7 @@ const ETCDCTL: Argument<Option<&Release>> = Argument {
     name: "VERSION",
     read: |text| (text != "auto").then(|| scenario::release(text)).transpose(),
     write: |release| release.map_or("auto".into(), |release| release.version.into()),
-    offer: |_| Release::ALL.map(Release::short_name).into_iter().chain(["auto".into()]).collect(),
+    offer: |_| Release::ALL.iter().map(|it| it.short_name()).chain(["auto".into()]).collect(),
 };
 
 fn nothing(_: &Names) -> Vec<String> {
@@ -182,8 +182,9 @@ verbs! {
          [--seed=N] [--heartbeat-interval=T] [--election-ticks=N] [--latency=T..T] \
          [--client-latency=T..T] \
          [--fsync=T..T] [--command-timeout=T] \
-         [--snapshot-count=N] [--snapshot-catchup-entries=N] [--segment-size-bytes=BYTES] [--max-size-per-msg=BYTES] \
-         [--max-inflight-msgs=N] [--reads=log|forward|read-index|lease] \
+         [--snapshot-count=N] [--snapshot-catchup-entries=N] [--segment-size-bytes=BYTES] [--max-wals=N] \
+         [--max-size-per-msg=BYTES] [--max-inflight-msgs=N] [--watch-window-bytes=BYTES] [--watch-buffer-responses=N] \
+         [--reads=log|forward|read-index|lease] \
          [--pre-vote=BOOL] [--check-quorum=BOOL] [--vote-lease=BOOL] [--commit-current-term=BOOL] \
          [--persist-before-answer=BOOL] [--read-index=BOOL] [--lease-full-ttl=BOOL] [--watch-catch-up=BOOL] \
          [--lock-fencing=BOOL] \
@@ -216,8 +217,9 @@ verbs! {
         "send requests at a steady rate, then report how long they took; request c2 load … doesn't wait for the result";
         "load 50/s put --for=2s";
     Faults "work";
-        "LOCK [--ttl=SECONDS] [--takes=TIME]";
-        "take a lock, do some work, count it in the key LOCK-done, and repeat; several clients take turns";
+        "LOCK [KEY VALUE] [--ttl=SECONDS] [--takes=TIME]";
+        "take a lock, do some work, count it in the key LOCK-done, and repeat; with KEY and VALUE, write those once instead; \
+         several clients take turns";
         "work job --takes=2s";
     Faults "register";
         "SERVICE ADDRESS [--ttl=SECONDS]";

@@ -146,6 +146,7 @@ impl Machine {
                 max_inflight_msgs: scenario.max_inflight_msgs.max(1),
                 snapshot_catch_up_entries: scenario.catch_up_entries,
                 segment_bytes: scenario.segment_bytes.max(1),
+                watch_limits: scenario.watch_limits,
                 upkeep: scenario.upkeep,
                 max_learners: 1,
                 enable_v2: false,
@@ -189,6 +190,11 @@ impl Machine {
         // if the clock is stopped, only the ticks stop
         let rate = if self.clock_per_mille == 0 { RIGHT_CLOCK } else { self.clock_per_mille };
         Time((time.us() * 1000).div_ceil(u64::from(rate)))
+    }
+
+    /// Returns the `--max-wals` of the current or the last process.
+    pub fn max_wals(&self) -> u64 {
+        self.config.upkeep.max_wals
     }
 
     /// Returns true if the process is paused and can be resumed.

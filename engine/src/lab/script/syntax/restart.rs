@@ -77,7 +77,7 @@ impl Args<'_> {
 
 /// Returns the line of a restart.
 pub(crate) fn line(member: MachineId, how: &Replacement) -> String {
-    let version = how.release.map(|release| format!("version={}", release.short_name()));
+    let version = how.release.map(|release| format!("version={release}"));
     let without = (!how.without.is_empty()).then(|| format!("without={}", how.without.join(",")));
     let forced = how.force_new_cluster.then(|| FORCE_NEW_CLUSTER.to_string());
     let dir = how.data_dir.as_ref().map(|dir| format!("{DATA_DIR}={dir}"));

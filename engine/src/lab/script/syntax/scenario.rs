@@ -8,7 +8,7 @@ use crate::{
     },
     etcd::{
         etcdctl::{ArgError, Flag, Takes, Words, Wrong, flag, parse::value::span},
-        server::Quota,
+        server::{Quota, WatchLimits},
         wal::segment::SEGMENT_BYTES,
     },
     sim::{AutoCompaction, ReadMode, Rule, Scenario, Upkeep, process::flags::split},
@@ -29,8 +29,11 @@ pub const FLAGS: &[Flag] = &[
     flag("snapshot-count", Takes::Text),
     flag("snapshot-catchup-entries", Takes::Text),
     flag("segment-size-bytes", Takes::Text),
+    flag("max-wals", Takes::Text),
     flag("max-size-per-msg", Takes::Text),
     flag("max-inflight-msgs", Takes::Text),
+    flag(WATCH_WINDOW, Takes::Text),
+    flag(WATCH_BUFFER, Takes::Text),
     flag("reads", Takes::OneOf(&READS)),
     flag("pre-vote", Takes::Bool),
     flag("check-quorum", Takes::Bool),
@@ -67,6 +70,9 @@ const CHECK_TIME: &str = "experimental-corrupt-check-time";
 const COMPACT_CHECK: &str = "experimental-compact-hash-check-enabled";
 const COMPACT_CHECK_TIME: &str = "experimental-compact-hash-check-time";
 
+const WATCH_WINDOW: &str = "watch-window-bytes";
+const WATCH_BUFFER: &str = "watch-buffer-responses";
+
 /// The ways to serve a linearizable read.
 pub const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
 
@@ -90,8 +96,9 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
     if let Some(messages) = read(&words, "max-inflight-msgs", at_least_one)? {
         scenario.max_inflight_msgs = messages.min(u64::from(u32::MAX)) as u32;
     }
+    scenario.watch_limits = watch_limits(&words)?;
     scenario.upkeep = upkeep(&words)?;
-    scenario.flags = etcd_flags(&words);
+    scenario.flags = etcd_flags(&words)?;
     for rule in Rule::ALL {
         if let Some(on) = words.switch(rule.name()) {
             scenario.rules.set(rule, on);
@@ -108,7 +115,20 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
 
 /// Returns the words after `cluster`, with only the values that differ from the default.
 pub fn words(scenario: &Scenario) -> String {
+    words_with(scenario, scenario.release.version)
+}
+
+/// Returns the `cluster` command with the release's short name, as in `cluster 3 --version=3.7`. The checksums of readers' stored
+/// work cover this line, so its spelling mustn't change.
+pub fn short_line(scenario: &Scenario) -> String {
+    format!("cluster {}", words_with(scenario, &scenario.release.short_name()))
+}
+
+fn words_with(scenario: &Scenario, release: &str) -> String {
     let mut out = scenario.members.to_string();
+    if scenario.release != Scenario::default().release {
+        out += &format!(" --version={release}");
+    }
     let usual = settings(&Scenario::default());
     let mut flags: Vec<(&str, String)> =
         settings(scenario).into_iter().filter(|it| !usual.contains(it)).collect();
@@ -120,12 +140,11 @@ pub fn words(scenario: &Scenario) -> String {
     out
 }
 
-/// Returns the name and the value of each flag that sets a field of the scenario.
+/// Returns the name and the value of each flag that sets a field of the scenario, except for the release.
 fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
     let Scenario { timings, upkeep, .. } = scenario;
     let spans = |(min, max): (Time, Time)| format!("{min}..{max}");
     let mut all = vec![
-        ("version", scenario.release.short_name()),
         ("seed", scenario.seed.to_string()),
         ("heartbeat-interval", timings.heartbeat.to_string()),
         ("election-ticks", timings.election_ticks.to_string()),
@@ -138,6 +157,8 @@ fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
         ("segment-size-bytes", scenario.segment_bytes.to_string()),
         ("max-size-per-msg", scenario.max_size_per_msg.to_string()),
         ("max-inflight-msgs", scenario.max_inflight_msgs.to_string()),
+        (WATCH_WINDOW, scenario.watch_limits.window_bytes.to_string()),
+        (WATCH_BUFFER, scenario.watch_limits.buffer_responses.to_string()),
         ("reads", scenario.reads.name().to_string()),
     ];
     let mut compacts = |mode: &str, retention| {
@@ -162,9 +183,22 @@ fn settings(scenario: &Scenario) -> Vec<(&'static str, String)> {
 }
 
 /// Returns the flags that go to etcd as they are. A release that doesn't have them refuses to start.
-fn etcd_flags(words: &Words) -> Vec<String> {
+fn etcd_flags(words: &Words) -> Result<Vec<String>, ArgError> {
     let learners = words.text("max-learners").map(|(count, _)| format!("max-learners={count}"));
-    learners.into_iter().chain(words.on("enable-v2").then(|| "enable-v2=true".into())).collect()
+    let v2 = words.on("enable-v2").then(|| "enable-v2=true".into());
+    let wals = read(words, "max-wals", max_wals)?.map(|count| format!("max-wals={count}"));
+    Ok([learners, v2, wals].into_iter().flatten().collect())
+}
+
+/// Parses the flags that scale down what a watch's client may leave unread.
+fn watch_limits(words: &Words) -> Result<WatchLimits, ArgError> {
+    let real = WatchLimits::default();
+    let window = read(words, WATCH_WINDOW, |text| one_to(real.window_bytes, text))?;
+    let buffer = read(words, WATCH_BUFFER, |text| one_to(real.buffer_responses as u64, text))?;
+    Ok(WatchLimits {
+        window_bytes: window.unwrap_or(real.window_bytes),
+        buffer_responses: buffer.map_or(real.buffer_responses, |count| count as usize),
+    })
 }
 
 /// Parses the flags for what members do by themselves.
@@ -176,7 +210,8 @@ fn upkeep(words: &Words) -> Result<Upkeep, ArgError> {
     let hash_time = read(words, COMPACT_CHECK_TIME, beat)?.unwrap_or(Time::from_ms(60_000));
     Ok(Upkeep {
         // they are flags of each machine
-        limits: Default::default(),
+        limits: usual.limits,
+        max_wals: usual.max_wals,
         progress_interval: read(words, PROGRESS_INTERVAL, beat)?.unwrap_or(usual.progress_interval),
         auto_compaction: read(words, COMPACTION_RETENTION, retention)?
             .unwrap_or(usual.auto_compaction),
@@ -199,6 +234,11 @@ fn segment_bytes(text: &str) -> Result<u64, Wrong> {
     Ok(bytes)
 }
 
+/// Parses the number of segments to keep; 0 keeps all.
+fn max_wals(text: &str) -> Result<u64, Wrong> {
+    if number(text)? == 0 { Ok(0) } else { at_least_one(text) }
+}
+
 /// Parses a period such as `10m`, or a number of hours; 0 keeps all revisions.
 fn by_period(text: &str) -> Result<AutoCompaction, Wrong> {
     let hours = text.parse::<u64>().ok().and_then(|hours| hours.checked_mul(3_600_000_000));
@@ -218,8 +258,9 @@ pub const VERSIONS: [&str; 4] = ["3.5.16", "3.5", "3.6", "3.7"];
 /// Parses a release, such as `3.6` or `3.5.16`.
 pub(crate) fn release(text: &str) -> Result<&'static Release, Wrong> {
     Release::named(text).ok_or_else(|| {
+        let numbers = Vec::from_iter(Release::ALL.iter().map(|release| release.version));
         let message = text!("etcd {} isn't available here", go(text.as_bytes()));
-        (message, text!("write one of {}", Release::ALL.map(|one| one.version).join(", ")))
+        (message, text!("write one of {}", numbers.join(", ")))
     })
 }
 
@@ -311,9 +352,13 @@ fn snapshot_count(text: &str) -> Result<u64, Wrong> {
 }
 
 fn at_least_one(text: &str) -> Result<u64, Wrong> {
+    one_to(ENTRIES_MAX, text)
+}
+
+fn one_to(most: u64, text: &str) -> Result<u64, Wrong> {
     match number(text)? {
-        n if (1..=ENTRIES_MAX).contains(&n) => Ok(n),
-        n => Err((text!("{} is out of range", n), text!("write 1 to {}", ENTRIES_MAX))),
+        n if (1..=most).contains(&n) => Ok(n),
+        n => Err((text!("{} is out of range", n), text!("write 1 to {}", most))),
     }
 }
 

@@ -201,7 +201,11 @@ fn scenario() -> impl Strategy<Value = Scenario> {
     (any::<u64>(), 1..=9u64, timings, rules, reads, snapshots, flow)
         .prop_map(|(seed, members, timings, rules, reads, snapshots, flow)| Scenario {
             release: crate::base::Release::ALL[seed as usize % 4],
-            flags: (seed % 5 == 0).then(|| "max-learners=2".into()).into_iter().collect(),
+            flags: match seed % 5 {
+                0 => vec!["max-learners=2".into()],
+                1 => vec![format!("max-wals={}", seed % 7)],
+                _ => Vec::new(),
+            },
             seed,
             members,
             timings,
@@ -212,8 +216,13 @@ fn scenario() -> impl Strategy<Value = Scenario> {
             segment_bytes: seed % 64_000_000 + 1,
             max_size_per_msg: flow.0,
             max_inflight_msgs: flow.1,
+            watch_limits: crate::etcd::server::WatchLimits {
+                window_bytes: seed % 65_535 + 1,
+                buffer_responses: (seed % 128 + 1) as usize,
+            },
             upkeep: Upkeep {
                 limits: Default::default(),
+                max_wals: Upkeep::default().max_wals,
                 auto_compaction: match seed % 3 {
                     0 => AutoCompaction::Off,
                     1 => AutoCompaction::Periodic(Time(seed % 1_000_000_007 + 1)),

@@ -8,7 +8,7 @@ pub fn timestamp(at: Time) -> String {
 }
 
 /// Formats a time since 1970, given in seconds and microseconds.
-pub fn utc(seconds: u64, us: u64) -> String {
+pub(crate) fn utc(seconds: u64, us: u64) -> String {
     let (days, second) = (seconds / DAY, seconds % DAY);
     let (year, month, day) = date(days);
     let (hour, minute, second) = (second / 3600, second / 60 % 60, second % 60);

@@ -142,7 +142,7 @@ macro_rules! decisions {
 pub(crate) use decisions;
 
 /// Joins lists at compile time. `N` is their total length.
-pub const fn joined<const N: usize>(lists: &[&[&'static str]]) -> [&'static str; N] {
+pub(crate) const fn joined<const N: usize>(lists: &[&[&'static str]]) -> [&'static str; N] {
     let mut all = [""; N];
     let (mut list, mut at) = (0, 0);
     while list < lists.len() {
@@ -158,7 +158,7 @@ pub const fn joined<const N: usize>(lists: &[&[&'static str]]) -> [&'static str;
 }
 
 /// Returns the public name of a variant: `became-leader` for `BecameLeader`.
-pub fn kebab(variant: &str) -> impl Iterator<Item = char> {
+pub(crate) fn kebab(variant: &str) -> impl Iterator<Item = char> {
     variant.chars().enumerate().flat_map(|(i, c)| {
         let dash = (i > 0 && c.is_ascii_uppercase()).then_some('-');
         dash.into_iter().chain([c.to_ascii_lowercase()])

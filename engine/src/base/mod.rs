@@ -31,27 +31,28 @@ pub mod text;
 
 pub mod collections;
 mod date;
-pub mod decisions;
-pub mod digest;
-pub mod disk;
+pub(crate) mod decisions;
+pub(crate) mod digest;
+pub(crate) mod disk;
 pub mod encoding;
 pub mod hash;
 pub mod pasted;
 pub mod quote;
-pub mod release;
-pub mod rng;
-pub mod sink;
+pub(crate) mod release;
+pub(crate) mod rng;
+pub(crate) mod sink;
 #[doc(hidden)]
 pub mod stable_sort;
-pub mod types;
-pub mod url;
-pub mod verdict;
+pub(crate) mod types;
+pub(crate) mod url;
+pub(crate) mod verdict;
 
 pub use collections::cow_set::CowSet;
 pub use collections::cow_tree::CowTree;
-pub use collections::shared_vec::SharedVec;
+pub(crate) use collections::shared_vec::SharedVec;
 pub use collections::small::{SmallMap, SmallSet};
-pub use date::{timestamp, utc};
+pub use date::timestamp;
+pub(crate) use date::utc;
 pub(crate) use decisions::decisions;
 pub use digest::Digest;
 pub use disk::DiskOp;
@@ -61,7 +62,8 @@ pub use rng::Rng;
 pub use sink::Sink;
 pub use text::{Text, ToText};
 pub use types::{
-    Bytes, ClientId, EPOCH, Index, MachineId, NONE, NOWHERE, Name, Names, NodeId, Peer, RequestId,
-    Term, Time, name_list,
+    Bytes, ClientId, Index, MachineId, NONE, NOWHERE, Name, Names, NodeId, Peer, RequestId, Term,
+    Time,
 };
+pub(crate) use types::{EPOCH, name_list};
 pub use verdict::{Outcome, Verdict};

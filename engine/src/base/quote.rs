@@ -40,7 +40,7 @@ fn go_char(c: char, out: &mut String) {
 }
 
 /// Returns true for what Go's `strconv.IsPrint` accepts, except for the quotes and the backslash.
-pub fn printable(c: char) -> bool {
+pub(crate) fn printable(c: char) -> bool {
     // Rust's own escaping won't do, because it differs from Go's and changes between releases.
     let is_invisible = matches!(
         c.general_category_group(),
@@ -56,7 +56,7 @@ pub(crate) fn parse_padded_hex(digits: &str) -> Option<u64> {
 }
 
 /// Returns the bytes as `\x66\x6f\x6f`.
-pub fn hex(bytes: &[u8]) -> String {
+pub(crate) fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("\\x{byte:02x}")).collect()
 }
 
@@ -82,7 +82,7 @@ mod tests {
 }
 
 /// Reads text in double quotes like Go's `strconv.Unquote`. Returns None if Go wouldn't accept it.
-pub fn unquote(text: &[u8]) -> Option<Vec<u8>> {
+pub(crate) fn unquote(text: &[u8]) -> Option<Vec<u8>> {
     let inside = text.strip_prefix(b"\"")?.strip_suffix(b"\"")?;
     let (mut out, mut rest) = (Vec::new(), inside);
     while let [first, behind @ ..] = rest {

@@ -39,7 +39,7 @@ impl Rng {
     }
 
     /// Returns a uniform number in `least..=high`. It's the one that `between(low, high)` would return, if that's large enough.
-    pub fn at_least(&mut self, least: u64, (low, high): (u64, u64)) -> u64 {
+    pub(crate) fn at_least(&mut self, least: u64, (low, high): (u64, u64)) -> u64 {
         Some(self.between(low, high))
             .filter(|first| *first >= least)
             .unwrap_or_else(|| self.between(least, high))

@@ -24,7 +24,7 @@ impl<T> Sink<T> {
     }
 
     /// Creates the reason and keeps it, if reasons are wanted. The reason of a subject is converted into one of the whole.
-    pub fn push<U: Into<T>>(&mut self, make: impl FnOnce() -> U) {
+    pub(crate) fn push<U: Into<T>>(&mut self, make: impl FnOnce() -> U) {
         if self.on {
             self.keep(make);
         }
@@ -44,12 +44,12 @@ impl<T> Sink<T> {
     }
 
     /// Takes all reasons so far.
-    pub fn take(&mut self) -> Vec<T> {
+    pub(crate) fn take(&mut self) -> Vec<T> {
         std::mem::take(&mut self.list)
     }
 
     /// Takes all reasons of another sink. The other sink keeps its memory for the next ones.
-    pub fn give<U: Into<T>>(&mut self, from: &mut Sink<U>) {
+    pub(crate) fn give<U: Into<T>>(&mut self, from: &mut Sink<U>) {
         if !from.list.is_empty() {
             let all = from.list.drain(..);
             if self.on {

@@ -87,12 +87,12 @@ impl Text {
     }
 
     /// Returns a text for each phrase. Use [`texts!`].
-    pub fn phrases(phrases: &[&'static str]) -> Vec<Text> {
+    pub(crate) fn phrases(phrases: &[&'static str]) -> Vec<Text> {
         phrases.iter().map(|phrase| Text::phrase(phrase, &[])).collect()
     }
 
     /// Joins texts, with `between` between them.
-    pub fn join(texts: Vec<Text>, between: &str) -> Text {
+    pub(crate) fn join(texts: Vec<Text>, between: &str) -> Text {
         let mut parts = Vec::new();
         for text in texts {
             if !parts.is_empty() {
@@ -104,7 +104,7 @@ impl Text {
     }
 
     /// Lays out rows in columns, each as wide as the language needs.
-    pub fn table(rows: Vec<Vec<Text>>) -> Text {
+    pub(crate) fn table(rows: Vec<Vec<Text>>) -> Text {
         Text::made_of(Source::Table(rows))
     }
 
@@ -124,7 +124,7 @@ impl Text {
     }
 
     /// Returns the values in the text if it was made of this phrase.
-    pub fn values_of(&self, wanted: &str) -> Option<&[Text]> {
+    pub(crate) fn values_of(&self, wanted: &str) -> Option<&[Text]> {
         let Source::Phrase(phrase, values) = self.source.as_deref()? else { return None };
         (*phrase == wanted).then_some(values)
     }

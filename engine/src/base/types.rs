@@ -33,7 +33,7 @@ impl MachineId {
     }
 
     /// Returns the machine with the next number.
-    pub const fn next(self) -> MachineId {
+    pub(crate) const fn next(self) -> MachineId {
         MachineId(self.0 + 1)
     }
 }
@@ -72,7 +72,7 @@ impl fmt::Display for Name {
 }
 
 /// Formats names as `n1, n2`.
-pub fn name_list(names: &[Name]) -> String {
+pub(crate) fn name_list(names: &[Name]) -> String {
     names.iter().map(Name::to_string).collect::<Vec<_>>().join(", ")
 }
 
@@ -116,7 +116,7 @@ impl fmt::Display for Peer {
 pub const NOWHERE: MachineId = MachineId(0);
 
 /// The start of the world in seconds since 1970: 2025-01-01.
-pub const EPOCH: u64 = 1_735_689_600;
+pub(crate) const EPOCH: u64 = 1_735_689_600;
 
 /// No member: no leader is known, or no vote was given (etcd `raft.None`).
 pub const NONE: NodeId = 0;

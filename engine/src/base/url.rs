@@ -8,7 +8,7 @@ use crate::base::stable_sort::Order;
 
 /// Returns the addresses as etcd keeps them: sorted, and without spaces around them. Fails with the error of the first bad
 /// address.
-pub fn addresses(urls: &[String]) -> Result<Vec<String>, String> {
+pub(crate) fn addresses(urls: &[String]) -> Result<Vec<String>, String> {
     if urls.is_empty() {
         return Err("no valid URLs given".into());
     }

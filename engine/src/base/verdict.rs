@@ -22,7 +22,7 @@ pub struct Verdict {
 impl Verdict {
     /// # Panics
     /// If nothing was found because nothing was checked, or if the verdict claims to have checked everything.
-    pub fn new(
+    pub(crate) fn new(
         outcome: Outcome,
         sentence: Text,
         checked: Vec<Text>,

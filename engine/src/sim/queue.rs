@@ -65,7 +65,7 @@ pub enum Synced {
 
 impl Synced {
     /// The event of an fsync that has returned.
-    pub fn done(self, member: MachineId) -> Event {
+    pub(crate) fn done(self, member: MachineId) -> Event {
         match self {
             Synced::Log => Event::DiskDone { member },
             Synced::Database => Event::DatabaseDone { member },
@@ -75,7 +75,7 @@ impl Synced {
 
 impl Due {
     /// The process or the client that handles the event, and has to wait with it while it's paused; `None` for packets.
-    pub fn owner(&self) -> Option<Peer> {
+    pub(crate) fn owner(&self) -> Option<Peer> {
         match self {
             Due::Tick { member, .. }
             | Due::Fsync { member, .. }
@@ -99,7 +99,7 @@ impl Due {
 }
 
 /// A place in the queue: the time, and a number that counts everything ever scheduled.
-pub type Slot = (Time, u64);
+pub(crate) type Slot = (Time, u64);
 
 /// All due events. Events at the same time happen in the order in which they were scheduled.
 ///
@@ -129,7 +129,7 @@ struct Scheduled {
 
 impl Queue {
     /// Schedules `due` at `at`, because of `cause`.
-    pub fn push(&mut self, at: Time, cause: MomentId, due: Due) -> Slot {
+    pub(crate) fn push(&mut self, at: Time, cause: MomentId, due: Due) -> Slot {
         self.scheduled += 1;
         let slot = (at, self.scheduled);
         self.insert(Scheduled { slot, cause, due });
@@ -191,12 +191,12 @@ impl Queue {
     }
 
     /// Cancels the event in this slot.
-    pub fn cancel(&mut self, slot: Slot) {
+    pub(crate) fn cancel(&mut self, slot: Slot) {
         self.remove(slot);
     }
 
     /// Moves the event in this slot to another time.
-    pub fn put_off(&mut self, slot: Slot, at: Time) -> Slot {
+    pub(crate) fn put_off(&mut self, slot: Slot, at: Time) -> Slot {
         let moved = (at, slot.1);
         if let Some(event) = self.remove(slot) {
             self.insert(Scheduled { slot: moved, ..event });
@@ -205,7 +205,7 @@ impl Queue {
     }
 
     /// Moves each event to the time that `to` returns. It sees the events in their order, each with its time.
-    pub fn move_events(&mut self, mut to: impl FnMut(Time, &Due) -> Time) {
+    pub(crate) fn move_events(&mut self, mut to: impl FnMut(Time, &Due) -> Time) {
         self.len = 0;
         for mut event in std::mem::take(&mut self.runs).into_iter().flat_map(|run| run.events) {
             event.slot.0 = to(event.slot.0, &event.due);
@@ -217,12 +217,12 @@ impl Queue {
     }
 
     /// How many events are due.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.len
     }
 
     /// Takes the next event, if it's due at or before `until`.
-    pub fn pop(&mut self, until: Time) -> Option<(Time, MomentId, Due)> {
+    pub(crate) fn pop(&mut self, until: Time) -> Option<(Time, MomentId, Due)> {
         let events = &mut self.runs.front_mut()?.events;
         let Scheduled { slot, cause, due } = events.pop_front_if(|it| it.slot.0 <= until)?;
         if events.is_empty() {
@@ -233,12 +233,12 @@ impl Queue {
     }
 
     /// The packets on their way, the next to arrive first.
-    pub fn packets(&self) -> impl Iterator<Item = &Packet> {
+    pub(crate) fn packets(&self) -> impl Iterator<Item = &Packet> {
         self.events().filter_map(|event| event.due.packet())
     }
 
     /// Returns true if the next event is another raft message on the same link at the same time.
-    pub fn is_followed(&self, at: Time, from: Peer, to: Peer) -> bool {
+    pub(crate) fn is_followed(&self, at: Time, from: Peer, to: Peer) -> bool {
         let next = self.first().filter(|next| next.slot.0 == at);
         next.and_then(|next| next.due.packet()).is_some_and(|packet| {
             (packet.from, packet.to) == (from, to) && matches!(packet.body, Body::Raft(_))
@@ -246,7 +246,7 @@ impl Queue {
     }
 
     /// Removes one packet from the queue.
-    pub fn take_packet(&mut self, id: PacketId) -> Option<Packet> {
+    pub(crate) fn take_packet(&mut self, id: PacketId) -> Option<Packet> {
         let slot = self.events().find(|it| it.due.packet().is_some_and(|it| it.id == id))?.slot;
         pick!(self.remove(slot)?.due, Due::Packet(packet) => *packet)
     }

@@ -281,7 +281,7 @@ impl World {
     }
 
     /// Returns true if a machine now belongs to a different cluster than the one the world is about.
-    pub fn is_elsewhere(&self, machine: &Machine) -> bool {
+    pub(crate) fn is_elsewhere(&self, machine: &Machine) -> bool {
         machine.cluster_id() != self.cluster_id
     }
 

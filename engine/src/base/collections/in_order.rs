@@ -19,7 +19,7 @@ impl<T> Default for InOrder<T> {
 
 impl<T> InOrder<T> {
     /// Takes a message and returns those that can be delivered now: one, none, or several if it filled a gap.
-    pub fn arrive(&mut self, number: u64, message: T) -> Vec<T> {
+    pub(crate) fn arrive(&mut self, number: u64, message: T) -> Vec<T> {
         self.early.insert(number, message);
         let ready: Vec<T> = (self.delivered..).map_while(|next| self.early.remove(&next)).collect();
         self.delivered += ready.len() as u64;

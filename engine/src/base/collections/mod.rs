@@ -3,5 +3,5 @@
 pub(crate) mod cow_set;
 pub mod cow_tree;
 pub(crate) mod in_order;
-pub mod shared_vec;
-pub mod small;
+pub(crate) mod shared_vec;
+pub(crate) mod small;

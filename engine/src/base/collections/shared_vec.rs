@@ -8,19 +8,19 @@ use std::rc::Rc;
 
 /// A list that is cheap to clone, to append to, and to cut at its end.
 #[derive(Clone, Debug)]
-pub struct SharedVec<T> {
+pub(crate) struct SharedVec<T> {
     chunks: Vec<Rc<Vec<T>>>,
     len: usize,
 }
 
 impl<T: Clone> SharedVec<T> {
     /// Returns an empty list.
-    pub const fn new() -> SharedVec<T> {
+    pub(crate) const fn new() -> SharedVec<T> {
         SharedVec { chunks: Vec::new(), len: 0 }
     }
 
     /// Appends one item.
-    pub fn push(&mut self, item: T) {
+    pub(crate) fn push(&mut self, item: T) {
         if self.len.is_multiple_of(CHUNK) {
             self.chunks.push(Rc::new(Vec::with_capacity(CHUNK)));
         }
@@ -30,7 +30,7 @@ impl<T: Clone> SharedVec<T> {
     }
 
     /// Keeps the first `len` items.
-    pub fn truncate(&mut self, len: usize) {
+    pub(crate) fn truncate(&mut self, len: usize) {
         if len >= self.len {
             return;
         }
@@ -51,7 +51,7 @@ impl<T: Clone> SharedVec<T> {
     }
 
     /// Returns the item at `at`.
-    pub fn get(&self, at: usize) -> Option<&T> {
+    pub(crate) fn get(&self, at: usize) -> Option<&T> {
         self.chunks.get(at / CHUNK)?.get(at % CHUNK)
     }
 
@@ -61,22 +61,22 @@ impl<T: Clone> SharedVec<T> {
     }
 
     /// Returns the last item.
-    pub fn last(&self) -> Option<&T> {
+    pub(crate) fn last(&self) -> Option<&T> {
         self.get(self.len.checked_sub(1)?)
     }
 
     /// Returns the number of items.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.len
     }
 
     /// Returns true if there are no items.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.len == 0
     }
 
     /// Returns all items in order.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.chunks.iter().flat_map(|chunk| chunk.iter())
     }
 }

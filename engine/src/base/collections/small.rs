@@ -24,7 +24,7 @@ impl<K, V> Default for SmallMap<K, V> {
 }
 
 impl<K: Ord, V> SmallMap<K, V> {
-    pub const fn new() -> Self {
+    pub(crate) const fn new() -> Self {
         SmallMap(Vec::new())
     }
 
@@ -77,7 +77,7 @@ impl<K: Ord, V> SmallMap<K, V> {
     }
 
     /// Returns the value of a key. If the key has none, stores this one first.
-    pub fn get_or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
+    pub(crate) fn get_or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
         let at = self.find(&key).unwrap_or_else(|at| {
             self.0.insert(at, (key, value()));
             at
@@ -93,7 +93,7 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.get_or_insert_with(key, V::default)
     }
 
-    pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
+    pub(crate) fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
@@ -110,7 +110,7 @@ impl<K: Ord, V> SmallMap<K, V> {
 
     /// Removes all entries from this key on, and returns them.
     #[must_use]
-    pub fn split_off(&mut self, key: &K) -> SmallMap<K, V> {
+    pub(crate) fn split_off(&mut self, key: &K) -> SmallMap<K, V> {
         SmallMap(self.0.split_off(self.find(key).unwrap_or_else(|at| at)))
     }
 
@@ -119,7 +119,7 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.0[self.places(&range)].iter().map(|(key, value)| (key, value))
     }
 
-    pub fn range_mut(&mut self, range: impl RangeBounds<K>) -> IterMut<'_, K, V> {
+    pub(crate) fn range_mut(&mut self, range: impl RangeBounds<K>) -> IterMut<'_, K, V> {
         let places = self.places(&range);
         self.0[places].iter_mut().map(|(key, value)| (&*key, value))
     }
@@ -156,7 +156,7 @@ impl<K, V> SmallMap<K, V> {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
+    pub(crate) fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
         self.0.into_iter().map(|(key, _)| key)
     }
 }
@@ -253,7 +253,7 @@ impl<T> Default for SmallSet<T> {
 }
 
 impl<T: Ord> SmallSet<T> {
-    pub const fn new() -> Self {
+    pub(crate) const fn new() -> Self {
         SmallSet(Vec::new())
     }
 
@@ -284,7 +284,7 @@ impl<T: Ord> SmallSet<T> {
         self.find(item).map(|at| self.0.remove(at)).is_ok()
     }
 
-    pub fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
+    pub(crate) fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
         self.0.retain(keep);
     }
 }
@@ -298,7 +298,7 @@ impl<T> SmallSet<T> {
         self.0.is_empty()
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.0.clear();
     }
 

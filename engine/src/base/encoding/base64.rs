@@ -18,7 +18,7 @@ pub const STANDARD: Code = Code { letters: &alphabet::STANDARD, pads: true };
 /// The encoding for URLs. None of its letters has a special meaning there.
 pub const URL: Code = Code { letters: &alphabet::URL_SAFE, pads: false };
 /// The encoding of bcrypt's hashes.
-pub const BCRYPT: Code = Code { letters: &alphabet::BCRYPT, pads: false };
+pub(crate) const BCRYPT: Code = Code { letters: &alphabet::BCRYPT, pads: false };
 
 impl Code {
     /// Encodes bytes as text.

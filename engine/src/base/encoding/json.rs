@@ -49,7 +49,7 @@ impl Json {
     }
 
     /// Returns a field, if this is an object.
-    pub fn get(&self, name: &str) -> Option<&Json> {
+    pub(crate) fn get(&self, name: &str) -> Option<&Json> {
         pick!(self, Json::Object(fields) => fields)?.get(name)
     }
 
@@ -59,18 +59,18 @@ impl Json {
     }
 
     /// Returns the number, if this is one.
-    pub fn number(&self) -> Option<u64> {
+    pub(crate) fn number(&self) -> Option<u64> {
         pick!(self, Json::Number(number) => *number)
     }
 
     /// Returns the list, if this is one.
-    pub fn list(&self) -> Option<&[Json]> {
+    pub(crate) fn list(&self) -> Option<&[Json]> {
         pick!(self, Json::List(list) => list)
     }
 }
 
 /// Quotes a text like Go's `encoding/json`.
-pub fn quote(text: &str) -> String {
+pub(crate) fn quote(text: &str) -> String {
     let mut out = String::from("\"");
     for c in text.chars() {
         match c {
@@ -90,7 +90,7 @@ pub fn quote(text: &str) -> String {
 }
 
 /// Returns a list of texts as JSON.
-pub fn quote_all(texts: &[String]) -> String {
+pub(crate) fn quote_all(texts: &[String]) -> String {
     let quoted: Vec<String> = texts.iter().map(|text| quote(text)).collect();
     format!("[{}]", quoted.join(","))
 }
@@ -126,7 +126,7 @@ impl Object {
     }
 
     /// Adds a number unless it's zero.
-    pub fn number<N: ToString>(&mut self, name: &str, number: N) {
+    pub(crate) fn number<N: ToString>(&mut self, name: &str, number: N) {
         let text = number.to_string();
         if text != "0" {
             self.raw(name, &text);
@@ -134,14 +134,14 @@ impl Object {
     }
 
     /// Adds a flag if it's true.
-    pub fn flag(&mut self, name: &str, is: bool) {
+    pub(crate) fn flag(&mut self, name: &str, is: bool) {
         if is {
             self.raw(name, "true");
         }
     }
 
     /// Adds a list of values unless it's empty. Each value is already JSON.
-    pub fn list(&mut self, name: &str, items: &[String]) {
+    pub(crate) fn list(&mut self, name: &str, items: &[String]) {
         if !items.is_empty() {
             self.raw(name, &format!("[{}]", items.join(",")));
         }

@@ -6,7 +6,7 @@ use super::json::{Object, quote};
 use super::wire::{self, Fields, Value, WireError};
 
 pub(crate) use super::message_fields::enumerations;
-pub use super::message_fields::{Given, bytes, number};
+pub(crate) use super::message_fields::{Given, bytes, number};
 
 /// A value with numbered fields.
 pub trait Message {
@@ -188,7 +188,7 @@ pub fn size(message: &dyn Message) -> usize {
 }
 
 /// Appends the bytes of a message.
-pub fn put(out: &mut Vec<u8>, message: &dyn Message) {
+pub(crate) fn put(out: &mut Vec<u8>, message: &dyn Message) {
     message.each_field(&mut |field| {
         let number = field.number;
         if number == 0 {
@@ -237,7 +237,7 @@ pub fn merge(message: &mut dyn Message, bytes: &[u8]) -> Result<(), WireError> {
 }
 
 /// Sets the first fields of a message to these texts. Returns `None` if there's no such field, or if it isn't a text.
-pub fn fill(message: &mut dyn Message, texts: &[&[u8]]) -> Option<()> {
+pub(crate) fn fill(message: &mut dyn Message, texts: &[&[u8]]) -> Option<()> {
     for (number, text) in (1..).zip(texts) {
         let (name, field) = message.field_mut(number)?;
         field.take(name, Value::Bytes(text)).ok()?;
@@ -246,7 +246,7 @@ pub fn fill(message: &mut dyn Message, texts: &[&[u8]]) -> Option<()> {
 }
 
 /// Returns the texts in a message, in the order of its fields, without empty ones. The inverse of [`fill`].
-pub fn texts(message: &dyn Message) -> Vec<Vec<u8>> {
+pub(crate) fn texts(message: &dyn Message) -> Vec<Vec<u8>> {
     let mut texts = Vec::new();
     message.each_field(&mut |field| {
         field.value.each(&mut |item| match item {
@@ -269,7 +269,7 @@ pub fn decode<M: Message + Default>(bytes: &[u8]) -> Result<M, WireError> {
 }
 
 /// Returns the JSON that Go's `encoding/json` makes of a message.
-pub fn json(message: &dyn Message) -> String {
+pub(crate) fn json(message: &dyn Message) -> String {
     let object = json_object(message, |_, item| json_value(item)).finish();
     match message.union() {
         Some(name) => format!("{{\"{name}\":{object}}}"),
@@ -304,7 +304,7 @@ pub(crate) fn json_value(item: Item<'_>) -> String {
 }
 
 /// Returns protobuf's text format in one line.
-pub fn text(message: &dyn Message) -> String {
+pub(crate) fn text(message: &dyn Message) -> String {
     let mut out = String::new();
     message.each_field(&mut |field| out += &field.text());
     out

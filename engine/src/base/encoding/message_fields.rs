@@ -10,7 +10,7 @@ use crate::base::Bytes;
 ///
 /// # Errors
 /// [`WireError::WrongWireType`] if it has another type.
-pub fn number(name: &'static str, value: Value<'_>) -> Result<u64, WireError> {
+pub(crate) fn number(name: &'static str, value: Value<'_>) -> Result<u64, WireError> {
     let Value::Varint(n) = value else {
         return Err(WireError::WrongWireType { wire_type: value.wire_type(), field: name });
     };
@@ -21,7 +21,7 @@ pub fn number(name: &'static str, value: Value<'_>) -> Result<u64, WireError> {
 ///
 /// # Errors
 /// [`WireError::WrongWireType`] if it's a number.
-pub fn bytes<'a>(name: &'static str, value: Value<'a>) -> Result<&'a [u8], WireError> {
+pub(crate) fn bytes<'a>(name: &'static str, value: Value<'a>) -> Result<&'a [u8], WireError> {
     let Value::Bytes(bytes) = value else {
         return Err(WireError::WrongWireType { wire_type: value.wire_type(), field: name });
     };
@@ -206,7 +206,7 @@ impl<M: Message + Default> ReadField for Vec<M> {
 }
 
 /// A value that's written even if it's zero, because it's one of several (`oneof`).
-pub struct Given<'a>(pub Item<'a>);
+pub(crate) struct Given<'a>(pub Item<'a>);
 
 impl WriteField for Given<'_> {
     fn each(&self, show: &mut dyn FnMut(Item<'_>)) {

@@ -12,7 +12,7 @@ pub fn put_varint(out: &mut Vec<u8>, mut n: u64) {
 }
 
 /// Returns the size of a varint in bytes.
-pub fn varint_size(n: u64) -> usize {
+pub(crate) fn varint_size(n: u64) -> usize {
     // the same as dividing the bits by 7 and rounding up, without a division
     ((64 - (n | 1).leading_zeros() as usize) * 9 + 64) / 64
 }
@@ -24,7 +24,7 @@ pub fn put_uint(out: &mut Vec<u8>, number: u32, n: u64) {
 }
 
 /// Appends field `number` as a varint unless it's zero (proto3).
-pub fn put_uint_nonzero(out: &mut Vec<u8>, number: u32, n: u64) {
+pub(crate) fn put_uint_nonzero(out: &mut Vec<u8>, number: u32, n: u64) {
     if n != 0 {
         put_uint(out, number, n);
     }
@@ -38,7 +38,7 @@ pub fn put_bytes(out: &mut Vec<u8>, number: u32, bytes: &[u8]) {
 }
 
 /// Appends field `number` as length-delimited bytes unless they are empty (proto3).
-pub fn put_bytes_nonempty(out: &mut Vec<u8>, number: u32, bytes: &[u8]) {
+pub(crate) fn put_bytes_nonempty(out: &mut Vec<u8>, number: u32, bytes: &[u8]) {
     if !bytes.is_empty() {
         put_bytes(out, number, bytes);
     }
@@ -123,7 +123,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the number of the wire type in the tag.
-    pub fn wire_type(self) -> u64 {
+    pub(crate) fn wire_type(self) -> u64 {
         match self {
             Value::Varint(_) => 0,
             Value::Fixed64(_) => 1,
@@ -155,7 +155,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the numbers of a packed list.
-    pub fn packed(list: &'a [u8]) -> Result<Vec<u64>, WireError> {
+    pub(crate) fn packed(list: &'a [u8]) -> Result<Vec<u64>, WireError> {
         let (mut rest, mut numbers) = (Fields(list), Vec::new());
         while !rest.0.is_empty() {
             numbers.push(rest.varint()?);
@@ -164,7 +164,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the number of bytes that are still unread.
-    pub fn unread(&self) -> u64 {
+    pub(crate) fn unread(&self) -> u64 {
         self.0.len() as u64
     }
 

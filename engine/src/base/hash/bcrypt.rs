@@ -11,7 +11,7 @@ const COST_MAX: u32 = 14;
 const KEY_BYTES_MAX: usize = 72;
 
 /// Returns the hash of a password, such as `$2a$04$…`.
-pub fn hash(password: &[u8], salt: &[u8; 16]) -> String {
+pub(crate) fn hash(password: &[u8], salt: &[u8; 16]) -> String {
     format!("$2a${COST:02}${}", salt_and_digest(password, salt, COST))
 }
 

@@ -1,6 +1,6 @@
 //! The hashes and checksums that etcd's files and IDs are made with.
 
 pub mod bcrypt;
-pub mod sha1;
+pub(crate) mod sha1;
 pub mod sha256;
 pub mod sum;

@@ -3,7 +3,7 @@
 use sha1::{Digest, Sha1};
 
 /// Returns the first eight bytes of the hash of `data`, as one number.
-pub fn first_u64(data: &[u8]) -> u64 {
+pub(crate) fn first_u64(data: &[u8]) -> u64 {
     u64::from_be_bytes(*Sha1::digest(data).first_chunk().expect("a hash has 20 bytes"))
 }
 

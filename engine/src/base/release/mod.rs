@@ -124,7 +124,7 @@ impl Release {
     }
 
     /// Returns the release that an upgrade from this one goes to: the last patch of its own minor version, or else of the next one.
-    pub fn next(&self) -> Option<&'static Release> {
+    pub(crate) fn next(&self) -> Option<&'static Release> {
         let later = Release::ALL.iter().find(|later| **later > self)?;
         Release::last_patch_of(later.cluster_version)
     }
@@ -165,23 +165,23 @@ pub struct ClusterVersion {
 
 impl ClusterVersion {
     /// The version of a new cluster while some members can't be asked for theirs (`version.MinClusterVersion`).
-    pub const LEAST: ClusterVersion = ClusterVersion { major: 3, minor: 0 };
+    pub(crate) const LEAST: ClusterVersion = ClusterVersion { major: 3, minor: 0 };
 
     /// The version of a database that doesn't name one.
-    pub const V3_5: ClusterVersion = ClusterVersion { major: 3, minor: 5 };
+    pub(crate) const V3_5: ClusterVersion = ClusterVersion { major: 3, minor: 5 };
 
     /// Returns true if a cluster can go back from this version to `target`, which is one minor version lower.
-    pub fn may_fall_to(self, target: ClusterVersion) -> bool {
+    pub(crate) fn may_fall_to(self, target: ClusterVersion) -> bool {
         self.major == target.major && self.minor.checked_sub(1) == Some(target.minor)
     }
 
     /// Returns the form that the log and the disk have: `3.5.0`.
-    pub fn semver(self) -> String {
+    pub(crate) fn semver(self) -> String {
         format!("{self}.0")
     }
 
     /// Reads the form that the log and the disk have.
-    pub fn from_semver(text: &str) -> Option<ClusterVersion> {
+    pub(crate) fn from_semver(text: &str) -> Option<ClusterVersion> {
         let mut numbers = text.split('.').map(|number| number.parse().ok());
         let (major, minor, _patch) = (numbers.next()??, numbers.next()??, numbers.next()??);
         let version = ClusterVersion { major, minor };

@@ -47,7 +47,7 @@ impl std::error::Error for FileError {}
 
 impl Backend {
     /// Creates a backend with a new file that contains all buckets.
-    pub fn create() -> Backend {
+    pub(crate) fn create() -> Backend {
         let mut db = Db::create(false).mapped(MAP);
         db.update(|tx| {
             Bucket::ALL.iter().for_each(|bucket| tx.bucket(bucket.name().as_bytes(), None));
@@ -93,13 +93,13 @@ impl Backend {
 
     /// Starts a read of the file as it is now, for example to copy it. The pages that the reader sees are
     /// kept until the read ends. Returns `None` if there is no file.
-    pub fn begin_read(&mut self) -> Option<Rc<Db>> {
+    pub(crate) fn begin_read(&mut self) -> Option<Rc<Db>> {
         let live = self.live.as_mut()?;
         Some(Rc::new(Rc::make_mut(&mut live.db).begin_read()))
     }
 
     /// Ends a read. If the file was replaced in the meantime, there are no pages to release.
-    pub fn end_read(&mut self, reader: &Db) {
+    pub(crate) fn end_read(&mut self, reader: &Db) {
         if let Some(live) = &mut self.live {
             Rc::make_mut(&mut live.db).end_read(reader);
         }
@@ -109,7 +109,7 @@ impl Backend {
     ///
     /// # Errors
     /// The file isn't a complete database file.
-    pub fn replace_file(&mut self, file: &[u8]) -> Result<(), FileError> {
+    pub(crate) fn replace_file(&mut self, file: &[u8]) -> Result<(), FileError> {
         let (db, _) = Db::open(file, false).map_err(FileError::Bolt)?;
         if let Some(live) = &mut self.live {
             live.db = Rc::new(db.mapped(MAP));
@@ -139,7 +139,7 @@ impl Backend {
     }
 
     /// Returns the size of the file's pages in bytes.
-    pub fn size(&self) -> u64 {
+    pub(crate) fn size(&self) -> u64 {
         self.file().map_or(0, |db| db.page_count() * db.page_size())
     }
 
@@ -197,7 +197,7 @@ impl Backend {
     }
 
     /// Takes the rows from a file that was already read. Like etcd, ignores unknown buckets.
-    pub fn from_file(file: bolt::File) -> Backend {
+    pub(crate) fn from_file(file: bolt::File) -> Backend {
         let mut backend = Backend::default();
         for (name, rows) in file.buckets {
             let known = Bucket::ALL.into_iter().find(|bucket| bucket.name().as_bytes() == &*name);

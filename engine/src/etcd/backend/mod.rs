@@ -18,7 +18,7 @@ mod status;
 pub use crate::etcd::bolt::{Db, Written};
 pub use bucket::Bucket;
 pub use file::{Change, FileError};
-pub use status::{SnapshotStatus, snapshot_status, split_sum};
+pub(crate) use status::{SnapshotStatus, snapshot_status, split_sum};
 
 use crate::base::{Bytes, CowTree};
 use file::Live;
@@ -67,7 +67,7 @@ impl Backend {
     }
 
     /// Returns all rows of one bucket, in order (etcd `UnsafeForEach`).
-    pub fn rows(&self, bucket: Bucket) -> impl Iterator<Item = (&Bytes, &Bytes)> {
+    pub(crate) fn rows(&self, bucket: Bucket) -> impl Iterator<Item = (&Bytes, &Bytes)> {
         self.buckets[bucket as usize].iter()
     }
 

@@ -25,23 +25,23 @@ pub fn set_consistent_index(backend: &mut Backend, index: Index, term: Term) {
 
 /// Sets the consistent index for a new log that starts with a restored snapshot. The index may be lower than
 /// before (etcd `updateCIndex`).
-pub fn reset_consistent_index(backend: &mut Backend, index: Index, term: Term) {
+pub(crate) fn reset_consistent_index(backend: &mut Backend, index: Index, term: Term) {
     put_number(backend, CONSISTENT_INDEX, index);
     put_number(backend, TERM, term);
 }
 
 /// Returns the main revision of the last finished compaction, if there was one.
-pub fn finished_compact(backend: &Backend) -> Option<i64> {
+pub(crate) fn finished_compact(backend: &Backend) -> Option<i64> {
     main_revision(backend, FINISHED_COMPACT)
 }
 
 /// Returns the main revision of the last scheduled compaction, if there was one.
-pub fn scheduled_compact(backend: &Backend) -> Option<i64> {
+pub(crate) fn scheduled_compact(backend: &Backend) -> Option<i64> {
     main_revision(backend, SCHEDULED_COMPACT)
 }
 
 /// Records that a compaction is finished (etcd `UnsafeSetFinishedCompact`).
-pub fn set_finished_compact(backend: &mut Backend, revision: i64) {
+pub(crate) fn set_finished_compact(backend: &mut Backend, revision: i64) {
     put_revision(backend, FINISHED_COMPACT, revision);
 }
 
@@ -62,13 +62,13 @@ fn put_revision(backend: &mut Backend, name: &str, revision: i64) {
 }
 
 /// Writes the raft configuration at the consistent index as JSON (etcd `MustUnsafeSaveConfStateToBackend`).
-pub fn set_conf_state(backend: &mut Backend, conf_state: &dyn Message) {
+pub(crate) fn set_conf_state(backend: &mut Backend, conf_state: &dyn Message) {
     let json = message::json(conf_state);
     set_row(backend, Bucket::Meta, &CONF_STATE.into(), &Bytes::from(json.as_str()));
 }
 
 /// Makes a bucket contain exactly these rows. Rows that are already there aren't written again.
-pub fn set_rows(backend: &mut Backend, bucket: Bucket, rows: &BTreeMap<Bytes, Bytes>) {
+pub(crate) fn set_rows(backend: &mut Backend, bucket: Bucket, rows: &BTreeMap<Bytes, Bytes>) {
     let keys = backend.rows(bucket).map(|(key, _)| key);
     let gone: Vec<Bytes> = keys.filter(|key| !rows.contains_key(*key)).cloned().collect();
     gone.iter().for_each(|key| backend.delete(bucket, key));
@@ -76,7 +76,7 @@ pub fn set_rows(backend: &mut Backend, bucket: Bucket, rows: &BTreeMap<Bytes, By
 }
 
 /// Writes a row, unless it already has this value.
-pub fn set_row(backend: &mut Backend, bucket: Bucket, key: &Bytes, value: &Bytes) {
+pub(crate) fn set_row(backend: &mut Backend, bucket: Bucket, key: &Bytes, value: &Bytes) {
     if backend.get(bucket, key) != Some(value) {
         backend.put(bucket, key.clone(), value.clone());
     }

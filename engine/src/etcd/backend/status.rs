@@ -9,7 +9,7 @@ use crate::{
 
 /// The status of a saved database.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct SnapshotStatus {
+pub(crate) struct SnapshotStatus {
     /// The checksum of all buckets, with their names and rows. This isn't the hash from `endpoint hashkv`.
     pub hash: u32,
     /// The last revision in the database.
@@ -24,7 +24,7 @@ pub struct SnapshotStatus {
 ///
 /// # Errors
 /// The file isn't a complete database file.
-pub fn snapshot_status(file: &[u8]) -> Result<SnapshotStatus, FileError> {
+pub(crate) fn snapshot_status(file: &[u8]) -> Result<SnapshotStatus, FileError> {
     let file = bolt::read(file).map_err(FileError::Bolt)?;
     let total_size = file.pages * u64::from(file.page_size);
     let mut status = SnapshotStatus { total_size, ..SnapshotStatus::default() };
@@ -43,7 +43,7 @@ pub fn snapshot_status(file: &[u8]) -> Result<SnapshotStatus, FileError> {
 
 /// Splits a file from `snapshot save` into the database and its checksum. Returns the checksum in the file
 /// first, then the correct one. A copied `db` file has no checksum, which shows in the file's size.
-pub fn split_sum(file: &[u8]) -> (&[u8], Option<(Sum, Sum)>) {
+pub(crate) fn split_sum(file: &[u8]) -> (&[u8], Option<(Sum, Sum)>) {
     match file.split_last_chunk::<SUM>() {
         Some((db, there)) if file.len() % SECTOR == SUM => (db, Some((*there, sha256(db)))),
         _ => (file, None),
@@ -51,7 +51,7 @@ pub fn split_sum(file: &[u8]) -> (&[u8], Option<(Sum, Sum)>) {
 }
 
 /// A SHA-256 checksum.
-pub type Sum = [u8; SUM];
+pub(crate) type Sum = [u8; SUM];
 
 const SUM: usize = 32;
 const SECTOR: usize = 512;

@@ -47,7 +47,7 @@ pub struct Written {
 
 impl Written {
     /// Returns the number of syncs: one for the pages, one for the meta page, and one more if the file grows.
-    pub fn fsyncs(&self) -> usize {
+    pub(crate) fn fsyncs(&self) -> usize {
         2 + usize::from(self.grow.is_some())
     }
 }
@@ -77,7 +77,7 @@ impl Db {
     }
 
     /// Gives the database a memory map of at least `bytes` bytes (`InitialMmapSize`). How the file grows depends on the map.
-    pub fn mapped(self, bytes: u64) -> Db {
+    pub(crate) fn mapped(self, bytes: u64) -> Db {
         Db { room: Room::new(self.room.file, bytes), ..self }
     }
 
@@ -161,14 +161,14 @@ impl Db {
     }
 
     /// Starts a reader. The pages that it sees are kept until it ends.
-    pub fn begin_read(&mut self) -> Db {
+    pub(crate) fn begin_read(&mut self) -> Db {
         let at = self.readers.partition_point(|txid| *txid <= self.meta.txid);
         self.readers.insert(at, self.meta.txid);
         self.clone()
     }
 
     /// Ends a reader.
-    pub fn end_read(&mut self, reader: &Db) {
+    pub(crate) fn end_read(&mut self, reader: &Db) {
         if let Ok(at) = self.readers.binary_search(&reader.meta.txid) {
             self.readers.remove(at);
         }
@@ -205,7 +205,7 @@ impl Db {
     }
 
     /// Returns the number of pages that the file counts.
-    pub fn page_count(&self) -> u64 {
+    pub(crate) fn page_count(&self) -> u64 {
         self.meta.high_water
     }
 
@@ -260,7 +260,7 @@ impl Tx {
     }
 
     /// Deletes a row if it exists.
-    pub fn delete(&mut self, bucket: &[u8], key: &[u8]) {
+    pub(crate) fn delete(&mut self, bucket: &[u8], key: &[u8]) {
         if let Some(tree) = self.buckets.get_mut(bucket) {
             tree.delete(&self.space, key);
         }

@@ -26,12 +26,12 @@ struct Pending {
 
 impl Freelist {
     /// Returns a list with these free pages, which must be ascending.
-    pub fn new(free: Vec<u64>) -> Freelist {
+    pub(crate) fn new(free: Vec<u64>) -> Freelist {
         Freelist { free, ..Freelist::default() }
     }
 
     /// Takes `count` free pages in a row, and returns the first. None if there aren't that many in a row.
-    pub fn allocate(&mut self, txid: u64, count: u64) -> Option<u64> {
+    pub(crate) fn allocate(&mut self, txid: u64, count: u64) -> Option<u64> {
         let count = count as usize;
         let mut runs = self.free.windows(count.max(1));
         let at = runs.position(|run| run[count - 1] - run[0] == count as u64 - 1)?;
@@ -42,14 +42,14 @@ impl Freelist {
     }
 
     /// Makes a page and its overflow pages pending, because a transaction has replaced them.
-    pub fn free(&mut self, txid: u64, page: u64, overflow: u64) {
+    pub(crate) fn free(&mut self, txid: u64, page: u64, overflow: u64) {
         let written_by = self.written.remove(&page).unwrap_or(0);
         let pages = (page..=page + overflow).map(|page| Pending { page, written_by });
         self.pending.entry(txid).or_default().extend(pages);
     }
 
     /// Frees the pending pages that no reader can see. `readers` are the transactions that readers are looking at, ascending.
-    pub fn release(&mut self, readers: &[u64]) {
+    pub(crate) fn release(&mut self, readers: &[u64]) {
         let oldest = readers.first().copied().unwrap_or(u64::MAX);
         let mut freed: Vec<u64> = Vec::new();
         // pages that were replaced before the oldest reader began, and pages that were written and replaced between two readers
@@ -69,7 +69,7 @@ impl Freelist {
     }
 
     /// Returns the pages that can be overwritten.
-    pub fn free_pages(&self) -> &[u64] {
+    pub(crate) fn free_pages(&self) -> &[u64] {
         &self.free
     }
 
@@ -81,7 +81,7 @@ impl Freelist {
     }
 
     /// Returns the free and the pending pages, because there are no readers after a crash.
-    pub fn all(&self) -> Vec<u64> {
+    pub(crate) fn all(&self) -> Vec<u64> {
         let mut pages = [self.free.clone(), self.pending_pages()].concat();
         pages.sort_unstable();
         pages

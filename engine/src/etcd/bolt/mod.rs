@@ -13,10 +13,10 @@
 //! when no reader uses them any more. [`read()`] trusts nothing in a file and checks every page. Buckets inside buckets, which
 //! etcd doesn't use, are refused.
 
-pub mod db;
+pub(crate) mod db;
 pub mod error;
-pub mod freelist;
-pub mod map;
+pub(crate) mod freelist;
+pub(crate) mod map;
 mod node;
 mod page;
 pub mod read;

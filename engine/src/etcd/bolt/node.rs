@@ -38,7 +38,7 @@ impl Item {
 
 impl Node {
     /// Reads a page. It was checked when the file was opened.
-    pub fn decode(bytes: &[u8]) -> Node {
+    pub(crate) fn decode(bytes: &[u8]) -> Node {
         let header = Header::decode(bytes);
         let is_leaf = header.is_none_or(|header| header.is_leaf());
         let count = header.map_or(0, |header| usize::from(header.count));
@@ -51,7 +51,7 @@ impl Node {
     }
 
     /// Returns the bytes of the page, padded to whole pages of this size. A bucket inside a value isn't padded.
-    pub fn encode(&self, id: u64, page_size: usize) -> Vec<u8> {
+    pub(crate) fn encode(&self, id: u64, page_size: usize) -> Vec<u8> {
         let size = self.size();
         let pages = size.div_ceil(page_size.max(1));
         let flags = if self.is_leaf { LEAF_PAGE } else { BRANCH_PAGE };
@@ -83,22 +83,22 @@ impl Node {
     }
 
     /// Returns the size of the written node in bytes.
-    pub fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         HEADER + self.items.iter().map(Item::size).sum::<usize>()
     }
 
     /// Returns where a key is, or would be.
-    pub fn find(&self, key: &[u8]) -> Result<usize, usize> {
+    pub(crate) fn find(&self, key: &[u8]) -> Result<usize, usize> {
         self.items.binary_search_by(|item| (*item.key).cmp(key))
     }
 
     /// Returns the index of the page below a branch that has a key.
-    pub fn below(&self, key: &[u8]) -> usize {
+    pub(crate) fn below(&self, key: &[u8]) -> usize {
         self.find(key).unwrap_or_else(|at| at.saturating_sub(1))
     }
 
     /// Replaces the item with the key `old`, or inserts the new item where `old` would be.
-    pub fn put(&mut self, old: &[u8], item: Item) {
+    pub(crate) fn put(&mut self, old: &[u8], item: Item) {
         match self.find(old) {
             Ok(at) => self.items[at] = item,
             Err(at) => self.items.insert(at, item),
@@ -106,7 +106,7 @@ impl Node {
     }
 
     /// Removes an item if it exists.
-    pub fn delete(&mut self, key: &[u8]) {
+    pub(crate) fn delete(&mut self, key: &[u8]) {
         if let Ok(at) = self.find(key) {
             self.items.remove(at);
             self.unbalanced = true;
@@ -115,7 +115,7 @@ impl Node {
 
     /// Returns where a node is split if it doesn't fit on a page (`splitTwo`, `splitIndex`). Each part but the last is filled up
     /// to `threshold` bytes, and has at least [`KEYS_MIN`] items.
-    pub fn cuts(&self, page_size: usize, threshold: usize) -> Vec<usize> {
+    pub(crate) fn cuts(&self, page_size: usize, threshold: usize) -> Vec<usize> {
         let (mut cuts, mut rest, mut left) = (Vec::new(), &self.items[..], self.size());
         while rest.len() > 2 * KEYS_MIN && left >= page_size {
             let (mut at, mut size) = (0, HEADER);

@@ -28,7 +28,7 @@ pub(super) struct Meta {
 }
 
 impl Header {
-    pub fn decode(page: &[u8]) -> Option<Header> {
+    pub(crate) fn decode(page: &[u8]) -> Option<Header> {
         Some(Header {
             id: u64_at(page, 0)?,
             flags: u16_at(page, 8)?,
@@ -38,11 +38,11 @@ impl Header {
     }
 
     /// Returns true if the page is a leaf. For a page inside a value, bbolt only looks at this bit.
-    pub fn is_leaf(&self) -> bool {
+    pub(crate) fn is_leaf(&self) -> bool {
         self.flags & LEAF_PAGE != 0
     }
 
-    pub fn put(&self, out: &mut Vec<u8>) {
+    pub(crate) fn put(&self, out: &mut Vec<u8>) {
         out.extend_from_slice(&self.id.to_le_bytes());
         out.extend_from_slice(&self.flags.to_le_bytes());
         out.extend_from_slice(&self.count.to_le_bytes());
@@ -52,7 +52,7 @@ impl Header {
 
 impl Meta {
     /// The meta page of a file without any other pages.
-    pub const EMPTY: Meta = Meta {
+    pub(crate) const EMPTY: Meta = Meta {
         page_size: PAGE_SIZE as u32,
         root: 0,
         freelist: NO_FREELIST,
@@ -61,7 +61,7 @@ impl Meta {
     };
 
     /// Reads the fields that follow the page's header.
-    pub fn decode(page: &[u8]) -> Result<Meta, MetaError> {
+    pub(crate) fn decode(page: &[u8]) -> Result<Meta, MetaError> {
         let body = page.get(HEADER..HEADER + META).ok_or(MetaError::Invalid)?;
         let u64_of = |at| u64_at(body, at).unwrap_or(0);
         let u32_of = |at| u32_at(body, at).unwrap_or(0);
@@ -83,7 +83,7 @@ impl Meta {
     }
 
     /// Returns the bytes of a whole page. `id` is 0 or 1.
-    pub fn encode(&self, id: u64) -> Vec<u8> {
+    pub(crate) fn encode(&self, id: u64) -> Vec<u8> {
         let mut out = Vec::with_capacity(self.page_size as usize);
         Header { id, flags: META_PAGE, count: 0, overflow: 0 }.put(&mut out);
         for number in [MAGIC, VERSION, self.page_size, 0] {

@@ -10,7 +10,7 @@ use crate::base::Bytes;
 use std::collections::BTreeMap;
 
 /// The rows of one bucket, in the order of their keys.
-pub type Rows = Vec<(Bytes, Bytes)>;
+pub(crate) type Rows = Vec<(Bytes, Bytes)>;
 
 /// The content of a file.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -15,12 +15,12 @@ pub(super) struct Room {
 impl Room {
     /// Returns the room of a file that is opened. `file` is 0, or the length of the file if it's new. `map` is the least size of
     /// its map.
-    pub fn new(file: u64, map: u64) -> Room {
+    pub(crate) fn new(file: u64, map: u64) -> Room {
         Room { file, map: map_size(map) }
     }
 
     /// Makes the map larger if needed, because a page was added after the last one. `end` is where the pages end now.
-    pub fn reach(&mut self, end: u64) {
+    pub(crate) fn reach(&mut self, end: u64) {
         if end >= self.map {
             self.map = map_size(end.max(self.file));
         }
@@ -28,7 +28,7 @@ impl Room {
 
     /// Returns the new length of the file, if it must grow because a transaction has added pages. `end` is where the pages end
     /// now.
-    pub fn grow(&mut self, end: u64) -> Option<u64> {
+    pub(crate) fn grow(&mut self, end: u64) -> Option<u64> {
         if end <= self.file {
             return None;
         }

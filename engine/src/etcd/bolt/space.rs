@@ -21,12 +21,12 @@ pub(super) struct Space {
 
 impl Space {
     /// Returns the bytes of a page.
-    pub fn page(&self, id: u64) -> &[u8] {
+    pub(crate) fn page(&self, id: u64) -> &[u8] {
         self.written.get(&id).or_else(|| self.pages.get(&id)).map_or(&[], |page| page)
     }
 
     /// Returns the number of the first of `count` pages in a row: free pages, or new ones after the last page.
-    pub fn allocate(&mut self, count: u64) -> u64 {
+    pub(crate) fn allocate(&mut self, count: u64) -> u64 {
         if let Some(page) = self.freelist.allocate(self.txid, count) {
             return page;
         }
@@ -37,16 +37,16 @@ impl Space {
     }
 
     /// Returns where the pages end. Like bbolt, this counts one page more.
-    pub fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         (self.high_water + 1) * self.page_size as u64
     }
 
-    pub fn write(&mut self, id: u64, bytes: Vec<u8>) {
+    pub(crate) fn write(&mut self, id: u64, bytes: Vec<u8>) {
         self.written.insert(id, Bytes::from(bytes));
     }
 
     /// Frees a page that nothing leads to any more. 0 means no page.
-    pub fn free(&mut self, id: u64) {
+    pub(crate) fn free(&mut self, id: u64) {
         if id != 0 {
             let overflow = Header::decode(self.page(id)).map_or(0, |header| header.overflow);
             self.freelist.free(self.txid, id, u64::from(overflow));

@@ -30,18 +30,18 @@ pub(super) struct Tree {
 
 impl Tree {
     /// Returns the tree below a page.
-    pub fn at(root: u64) -> Tree {
+    pub(crate) fn at(root: u64) -> Tree {
         Tree { root, fill: FILL, ..Tree::default() }
     }
 
     /// Returns a bucket without rows.
-    pub fn empty() -> Tree {
+    pub(crate) fn empty() -> Tree {
         let root = Node { is_leaf: true, ..Node::default() };
         Tree { nodes: vec![root], root_node: Some(0), ..Tree::at(0) }
     }
 
     /// Reads a bucket from its value.
-    pub fn of_value(value: &Bytes) -> Tree {
+    pub(crate) fn of_value(value: &Bytes) -> Tree {
         let number = |at| u64_at(value, at).unwrap_or(0);
         let inline = Bytes::from(value.get(BUCKET..).unwrap_or_default());
         Tree { sequence: number(8), inline, ..Tree::at(number(0)) }
@@ -91,7 +91,7 @@ impl Tree {
     }
 
     /// Returns the item with a key. No page becomes a node for this.
-    pub fn get(&self, space: &Space, key: &[u8]) -> Option<Item> {
+    pub(crate) fn get(&self, space: &Space, key: &[u8]) -> Option<Item> {
         let mut read;
         let mut node = match self.root_node {
             Some(root) => &self.nodes[root],
@@ -113,7 +113,7 @@ impl Tree {
         node.find(key).ok().map(|at| node.items[at].clone())
     }
 
-    pub fn put(&mut self, space: &Space, item: Item) {
+    pub(crate) fn put(&mut self, space: &Space, item: Item) {
         // a new revision comes after all others, so it needs no search
         if let Some(items) = self.last_leaf.map(|leaf| &mut self.nodes[leaf].items)
             && items.last().is_some_and(|last| last.key < item.key)
@@ -125,7 +125,7 @@ impl Tree {
         self.nodes[leaf].put(&key, item);
     }
 
-    pub fn delete(&mut self, space: &Space, key: &[u8]) {
+    pub(crate) fn delete(&mut self, space: &Space, key: &[u8]) {
         if self.get(space, key).is_some() {
             let leaf = self.leaf(space, key);
             self.nodes[leaf].delete(key);
@@ -135,7 +135,7 @@ impl Tree {
     // ---- too few ----
 
     /// Merges pages with others if much was removed from them.
-    pub fn rebalance(&mut self, space: &mut Space) {
+    pub(crate) fn rebalance(&mut self, space: &mut Space) {
         self.last_leaf = None;
         let pages: Vec<u64> = self.by_page.keys().copied().collect();
         for page in pages {
@@ -217,7 +217,7 @@ impl Tree {
     // ---- too many, and onto pages ----
 
     /// Writes the changes onto new pages. Returns the bucket's value in the root bucket, or None if nothing was changed.
-    pub fn spill_bucket(&mut self, space: &mut Space) -> Option<Bytes> {
+    pub(crate) fn spill_bucket(&mut self, space: &mut Space) -> Option<Bytes> {
         let root = self.root_node?;
         let node = &self.nodes[root];
         let is_small = node.is_leaf && node.size() <= space.page_size / 4;
@@ -232,7 +232,7 @@ impl Tree {
     }
 
     /// Does the same for the root bucket, which isn't stored in a value.
-    pub fn spill(&mut self, space: &mut Space) {
+    pub(crate) fn spill(&mut self, space: &mut Space) {
         let Some(mut root) = self.root_node else { return };
         self.spill_node(space, root);
         while let Some(parent) = self.nodes[root].parent {

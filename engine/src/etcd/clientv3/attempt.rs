@@ -39,7 +39,7 @@ pub(super) struct Attempt {
 }
 
 impl Attempt {
-    pub fn first(request: &Request, member: MachineId) -> Attempt {
+    pub(crate) fn first(request: &Request, member: MachineId) -> Attempt {
         Attempt { number: 0, method: request.method(), member }
     }
 }

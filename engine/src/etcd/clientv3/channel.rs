@@ -17,7 +17,7 @@ use crate::{
 
 /// The connections to a set of endpoints. Requests can use any of them.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct Channel {
+pub(crate) struct Channel {
     connections: Vec<Connection>,
     /// Which of the ready connections is next.
     next: u64,
@@ -58,7 +58,7 @@ impl Connection {
 }
 
 /// Identifies a channel: the client, its command, and which of the command's channels it is.
-pub type ChannelId = (ClientId, RequestId, Via);
+pub(crate) type ChannelId = (ClientId, RequestId, Via);
 
 impl Channel {
     /// Creates connections to these endpoints. None of them is open yet.
@@ -84,7 +84,7 @@ impl Channel {
     }
 
     /// All connections, in the order of the endpoints.
-    pub fn connections(&self) -> &[Connection] {
+    pub(crate) fn connections(&self) -> &[Connection] {
         &self.connections
     }
 

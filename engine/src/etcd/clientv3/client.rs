@@ -144,7 +144,7 @@ impl fmt::Display for ClientError {
 
 /// What a client does after an answer or a failure.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Next {
+pub(crate) enum Next {
     /// The request is over. Its timeout has to be canceled.
     Done { timeout: Slot, command: Option<(RequestId, Via)>, since: Time },
     /// The request is sent again after a pause. `failed` is the error of the last attempt, if there was an attempt.
@@ -184,7 +184,7 @@ impl Outstanding {
 
 impl Ring {
     /// The endpoint in use.
-    pub fn current(&self) -> Option<MachineId> {
+    pub(crate) fn current(&self) -> Option<MachineId> {
         self.endpoints.get(self.current as usize).copied()
     }
 
@@ -193,7 +193,7 @@ impl Ring {
     }
 
     /// Replaces the endpoints, unless the new list is empty or the same.
-    pub fn use_endpoints(&mut self, endpoints: Vec<MachineId>) {
+    pub(crate) fn use_endpoints(&mut self, endpoints: Vec<MachineId>) {
         if !endpoints.is_empty() && endpoints != self.endpoints {
             *self = Ring { endpoints, current: 0 };
         }
@@ -202,7 +202,7 @@ impl Ring {
 
 impl Client {
     /// Creates a client that hasn't sent any requests yet.
-    pub fn new(id: ClientId) -> Client {
+    pub(crate) fn new(id: ClientId) -> Client {
         Client {
             id,
             standing: Ring::default(),
@@ -259,7 +259,12 @@ impl Client {
     }
 
     /// Handles an answer.
-    pub fn reply(&mut self, id: RequestId, result: Result<Response, RpcError>, now: Time) -> Next {
+    pub(crate) fn reply(
+        &mut self,
+        id: RequestId,
+        result: Result<Response, RpcError>,
+        now: Time,
+    ) -> Next {
         let renews = result.as_ref().is_err_and(|error| self.drop_token(id, Some(error)));
         let Some(waiting) = self.requests.get(&id) else { return Next::Ignore };
         let endpoints = self.endpoints(waiting.command);
@@ -287,7 +292,7 @@ impl Client {
     }
 
     /// Handles a refused connection, or one that broke for the reason `broken` while the member had the request.
-    pub fn refused(&mut self, id: RequestId, broken: Option<ClientError>) -> Next {
+    pub(crate) fn refused(&mut self, id: RequestId, broken: Option<ClientError>) -> Next {
         let Some(waiting) = self.requests.get(&id) else { return Next::Ignore };
         if waiting.is_relayed() {
             return self.finish(id, Err(ClientError::ConnectionLost));
@@ -310,7 +315,7 @@ impl Client {
     }
 
     /// Moves on to the next endpoint and counts an attempt; `None` if the request is over.
-    pub fn retry(&mut self, id: RequestId) -> Option<&Outstanding> {
+    pub(crate) fn retry(&mut self, id: RequestId) -> Option<&Outstanding> {
         let command = self.requests.get(&id)?.command;
         if command.is_none() {
             self.standing.turn();
@@ -410,4 +415,4 @@ const STREAM_PAUSE: Time = Time::from_ms(100);
 /// gRPC's first connection backoff.
 const RECONNECT: Time = Time::from_ms(1000);
 /// How many outcomes a client remembers.
-pub const OUTCOMES_KEPT: usize = 8;
+pub(crate) const OUTCOMES_KEPT: usize = 8;

@@ -40,27 +40,27 @@ pub enum LoadKind {
 
 impl LoadKind {
     /// All kinds, with their names.
-    pub const NAMED: [(&'static str, LoadKind); 3] =
+    pub(crate) const NAMED: [(&'static str, LoadKind); 3] =
         [("put", LoadKind::Put), ("get", LoadKind::Get), ("mix", LoadKind::Mix)];
 
     /// The kind's name.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         LoadKind::NAMED[self as usize].0
     }
 }
 
 impl Load {
     /// The most requests that one load may send, so that the page stays responsive.
-    pub const REQUESTS_MAX: u64 = 20_000;
+    pub(crate) const REQUESTS_MAX: u64 = 20_000;
     /// The most bytes that one load may write, so that they fit into the page's memory.
-    pub const BYTES_MAX: u64 = 32_000_000;
+    pub(crate) const BYTES_MAX: u64 = 32_000_000;
     /// The most clients of one load. Each client has a connection to each member.
-    pub const CLIENTS_MAX: u32 = 100;
+    pub(crate) const CLIENTS_MAX: u32 = 100;
     /// The prefix of every key that a load uses. A number follows it.
-    pub const PREFIX: &str = "load/";
+    pub(crate) const PREFIX: &str = "load/";
 
     /// How many requests the load sends.
-    pub fn requests(&self) -> u64 {
+    pub(crate) fn requests(&self) -> u64 {
         (u64::from(self.per_second) * self.span.us() / SECOND).max(1)
     }
 
@@ -172,7 +172,7 @@ impl Generator {
     }
 
     /// The load's settings.
-    pub fn settings(&self) -> &Load {
+    pub(crate) fn settings(&self) -> &Load {
         &self.load
     }
 

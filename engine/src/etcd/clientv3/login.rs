@@ -28,7 +28,7 @@ pub(crate) enum Login {
 }
 
 impl Login {
-    pub fn new(credentials: Option<&Credentials>) -> Login {
+    pub(crate) fn new(credentials: Option<&Credentials>) -> Login {
         match credentials {
             None => Login::Done(None),
             Some(Credentials::Token(token)) => Login::Done(Some(*token)),
@@ -37,7 +37,7 @@ impl Login {
     }
 
     /// Returns true if this request has to wait for the login.
-    pub fn holds(self, request: RequestId) -> bool {
+    pub(crate) fn holds(self, request: RequestId) -> bool {
         !matches!(self, Login::Done(_)) && self != Login::Asking(request)
     }
 }

@@ -4,7 +4,7 @@
 //! simulator carries them out.
 
 mod attempt;
-pub mod channel;
+pub(crate) mod channel;
 pub mod client;
 mod command;
 mod keepalive;
@@ -13,10 +13,10 @@ mod login;
 mod program;
 mod relay;
 mod requests;
-pub mod stream;
-pub mod trace;
+pub(crate) mod stream;
+pub(crate) mod trace;
 
-pub use channel::ChannelId;
+pub(crate) use channel::ChannelId;
 pub use client::{Client, ClientError, Outcome, Outstanding};
 
 use super::{

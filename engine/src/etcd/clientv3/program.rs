@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 
 /// A running program.
 #[derive(Clone, PartialEq, Hash, Debug)]
-pub struct Going {
+pub(crate) struct Going {
     pub program: Program,
     /// The command that was typed.
     pub call: Call,

@@ -21,7 +21,7 @@ pub(super) enum Origin {
 
 impl Outstanding {
     /// Returns true if a real program has sent the request.
-    pub fn is_relayed(&self) -> bool {
+    pub(crate) fn is_relayed(&self) -> bool {
         self.origin != Origin::Simulated
     }
 

@@ -136,4 +136,4 @@ impl Client {
 pub(crate) const KEEPALIVE: Time = Time::from_ms(16_000);
 
 /// The deadline of a stream that has none.
-pub const FOREVER: Time = Time(1 << 50);
+pub(crate) const FOREVER: Time = Time(1 << 50);

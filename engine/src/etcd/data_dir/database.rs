@@ -272,4 +272,4 @@ fn alarm(row: &[u8]) -> (u64, &'static str) {
 /// Two meta pages, the list of free pages, and the root.
 const PAGES_MIN: u64 = 4;
 /// The most lines in each list.
-pub const LINES_MAX: usize = 12;
+pub(crate) const LINES_MAX: usize = 12;

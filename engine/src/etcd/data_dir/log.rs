@@ -48,7 +48,7 @@ pub struct SegmentLine {
 
 impl Log {
     /// Reads the log. Returns `None` if there is no segment among the files.
-    pub fn read(files: &Files) -> Option<Log> {
+    pub(crate) fn read(files: &Files) -> Option<Log> {
         let (segments, _) = wal::segment::segments(files);
         let first = segments.first()?;
         let (mut log, mut recent) = (Log::default(), Vec::new());
@@ -68,12 +68,12 @@ impl Log {
     }
 
     /// Returns the term of the last entry.
-    pub fn last_term(&self) -> Term {
+    pub(crate) fn last_term(&self) -> Term {
         self.terms.last().map_or(0, |(term, _)| *term)
     }
 
     /// Returns how often a new leader followed another. Every leader begins its term with an entry. Term 1 has no leader.
-    pub fn leader_changes(&self) -> usize {
+    pub(crate) fn leader_changes(&self) -> usize {
         self.terms.iter().filter(|(term, _)| *term > 1).count().saturating_sub(1)
     }
 

@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// Raft's configuration: each member, and whether it's a learner.
-pub type Members = SmallMap<NodeId, bool>;
+pub(crate) type Members = SmallMap<NodeId, bool>;
 
 /// Returns the configuration at an index. `entries` follow the snapshot.
 pub(super) fn at(index: Index, snapshot: Option<&ConfState>, entries: &[Entry]) -> Members {

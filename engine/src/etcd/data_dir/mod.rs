@@ -9,16 +9,16 @@
 
 mod advice;
 pub mod compare;
-pub mod database;
+pub(crate) mod database;
 pub mod gather;
-pub mod log;
-pub mod membership;
-pub mod older;
-pub mod report;
+pub(crate) mod log;
+pub(crate) mod membership;
+pub(crate) mod older;
+pub(crate) mod report;
 mod restore;
 pub mod upgrade;
-pub mod verdict;
-pub mod writers;
+pub(crate) mod verdict;
+pub(crate) mod writers;
 
 pub use compare::Comparison;
 pub use database::{Amount, Database, Key, LeaseLine, MemberLine, Prefix};

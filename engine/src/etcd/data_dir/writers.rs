@@ -46,5 +46,5 @@ pub(super) fn writers(entries: &[Entry]) -> Vec<Writer> {
 }
 
 /// The number of entries at the end of the log that are looked at.
-pub const ENTRIES_MAX: usize = 2000;
+pub(crate) const ENTRIES_MAX: usize = 2000;
 const GROUPS_MAX: usize = 2 * ENTRIES_MAX;

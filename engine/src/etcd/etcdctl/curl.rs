@@ -55,7 +55,7 @@ const fn short(letter: char, name: &'static str, takes: Takes) -> Flag {
 }
 
 /// The flags of `curl`.
-pub const FLAGS: &[Flag] = &[
+pub(crate) const FLAGS: &[Flag] = &[
     short('X', "request", Takes::Text),
     short('d', "data", Takes::Text),
     short('H', "header", Takes::Text),
@@ -176,7 +176,7 @@ fn header(words: &Words, wanted: &str) -> Option<String> {
 
 impl Http {
     /// Returns what curl prints for the answer of a member that runs `release`. `None` means that no answer came.
-    pub fn print(
+    pub(crate) fn print(
         &self,
         call: &Call,
         release: &Release,

@@ -15,7 +15,7 @@ use crate::{
 ///
 /// # Errors
 /// A slip in a member's name, such as `2` for `n2`.
-pub fn places(text: &str, each: bool) -> Result<Vec<MachineId>, Wrong> {
+pub(crate) fn places(text: &str, each: bool) -> Result<Vec<MachineId>, Wrong> {
     let first = is_secure(text.split(',').next().unwrap_or_default());
     let one = |endpoint| match node(endpoint) {
         Err(wrong) if meant_member(endpoint).is_some() => Err(wrong),
@@ -26,7 +26,7 @@ pub fn places(text: &str, each: bool) -> Result<Vec<MachineId>, Wrong> {
 
 /// Returns the machine that an endpoint leads to. The endpoint is either the member's name or the address where it
 /// listens.
-pub fn place(endpoint: &str, secure: bool) -> MachineId {
+pub(crate) fn place(endpoint: &str, secure: bool) -> MachineId {
     if let Ok(machine) = node(endpoint) {
         return machine;
     }
@@ -39,7 +39,7 @@ pub fn place(endpoint: &str, secure: bool) -> MachineId {
 
 impl Call {
     /// Marks the call as typed on a member's own machine. There, etcdctl asks this member by default.
-    pub fn typed_at(&mut self, machine: MachineId) {
+    pub(crate) fn typed_at(&mut self, machine: MachineId) {
         self.typed_at = Some(machine);
         if self.endpoints.is_empty() {
             (self.endpoints, self.named) = (vec![machine], vec![OWN.into()]);
@@ -80,7 +80,7 @@ const OWN_PORT: &str = "2379";
 const FORWARDED: MachineId = MachineId(1);
 
 /// Returns gRPC's reason for having no connection to an endpoint that no member serves.
-pub fn refusal(endpoint: &str, secure: bool) -> String {
+pub(crate) fn refusal(endpoint: &str, secure: bool) -> String {
     let dialing = |why: &str| format!("transport: Error while dialing: {why}");
     match address(endpoint) {
         Err(why) => dialing(&why),
@@ -98,7 +98,7 @@ pub fn refusal(endpoint: &str, secure: bool) -> String {
 }
 
 /// Returns gRPC's name for a channel's target, which is the endpoint without its scheme.
-pub fn authority(endpoint: &str) -> String {
+pub(crate) fn authority(endpoint: &str) -> String {
     let rest = endpoint.split_once("://").map(|(_, rest)| rest);
     let unix = || endpoint.strip_prefix("unix:").or(endpoint.strip_prefix("unixs:"));
     rest.or_else(unix).unwrap_or(endpoint).to_string()
@@ -149,13 +149,13 @@ fn is_http(scheme: &str) -> bool {
 }
 
 /// Returns true if a client encrypts its connection to this endpoint.
-pub fn is_secure(endpoint: &str) -> bool {
+pub(crate) fn is_secure(endpoint: &str) -> bool {
     let scheme = endpoint.split_once("://").map(|(scheme, _)| scheme);
     scheme.is_some_and(|scheme| scheme.eq_ignore_ascii_case("https") || scheme == "unixs")
 }
 
 /// The address where a machine looks for a name server if none is configured.
-pub const RESOLVER: &str = "127.0.0.1:53";
+pub(crate) const RESOLVER: &str = "127.0.0.1:53";
 
 #[cfg(test)]
 mod tests {

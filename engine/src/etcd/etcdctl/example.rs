@@ -28,7 +28,7 @@ impl Recipe {
 
     /// # Errors
     /// The names that exist.
-    pub fn named(name: &str) -> Result<Recipe, Wrong> {
+    pub(crate) fn named(name: &str) -> Result<Recipe, Wrong> {
         let found = Recipe::ALL.into_iter().find(|recipe| recipe.name() == name);
         found.ok_or_else(|| not_one_of(name, &Recipe::NAMES))
     }
@@ -52,13 +52,13 @@ pub struct Example {
 
 impl Example {
     /// Returns the names of a recipe's sides.
-    pub fn sides(recipe: Recipe) -> &'static [&'static str] {
+    pub(crate) fn sides(recipe: Recipe) -> &'static [&'static str] {
         &SIDES[..if recipe == Recipe::Discovery { 3 } else { 2 }]
     }
 
     /// # Errors
     /// The names that exist.
-    pub fn named(recipe: Recipe, side: &str) -> Result<Example, Wrong> {
+    pub(crate) fn named(recipe: Recipe, side: &str) -> Result<Example, Wrong> {
         let sides = Example::sides(recipe);
         let at = sides.iter().position(|it| *it == side).ok_or_else(|| not_one_of(side, sides))?;
         Ok(Example { recipe, side: [Side::A, Side::B, Side::Caller][at] })

@@ -27,12 +27,12 @@ impl Limits {
     }
 
     /// Returns gRPC's error if a request is too large.
-    pub fn check_request(self, request: &Request) -> Option<String> {
+    pub(crate) fn check_request(self, request: &Request) -> Option<String> {
         too_large("trying to send", request.message(), if self.send > 0 { self.send } else { SEND })
     }
 
     /// Returns gRPC's error if a response is too large.
-    pub fn check_response(self, response: &Response) -> Option<String> {
+    pub(crate) fn check_response(self, response: &Response) -> Option<String> {
         too_large("grpc: received", response.message(), self.receive)
     }
 }

@@ -19,7 +19,7 @@
 pub mod commands;
 pub mod curl;
 mod dial;
-pub mod etcdutl;
+pub(crate) mod etcdutl;
 pub mod example;
 pub mod exit;
 pub mod gateway;
@@ -29,7 +29,7 @@ pub mod print;
 pub mod program;
 pub mod send_to;
 pub mod session;
-pub mod settings;
+pub(crate) mod settings;
 pub mod watching;
 
 pub use etcdutl::DatabaseTask;
@@ -44,8 +44,9 @@ pub(crate) use parse::{
     near::{did_you_mean, nearest},
     value::{Wrong, node},
 };
-pub use print::ShowError;
+pub(crate) use print::ShowError;
 pub use print::cluster::size as humanize_bytes;
 pub use print::printed::{Printed, Stream};
-pub use program::{ClientEffect, Program, ProgramEvent, Written};
+pub(crate) use program::{ClientEffect, ProgramEvent};
+pub use program::{Program, Written};
 pub use session::{Ask, Session, Via};

@@ -9,7 +9,7 @@ use crate::base::{
 
 /// Returns the log line that ends a command because a flag and its variable are both set. Of the stack trace, only
 /// the innermost call is kept.
-pub fn conflict(variable: &str) -> String {
+pub(crate) fn conflict(variable: &str) -> String {
     let mut object = line("fatal", Time(0), "flags/flag.go:85", CONFLICT, variable);
     let trace = "go.etcd.io/etcd/pkg/flags.verifyEnv\n\tgo.etcd.io/etcd/pkg/flags/flag.go:85";
     object.raw("stacktrace", &quote(trace));
@@ -18,7 +18,7 @@ pub fn conflict(variable: &str) -> String {
 
 /// Returns what is printed before the answer: a line for each variable that etcdctl doesn't recognize, and the lab's
 /// note if an address is forwarded.
-pub fn notes_before(call: &Call, now: Time) -> Printed {
+pub(crate) fn notes_before(call: &Call, now: Time) -> Printed {
     let mut printed = Printed::default();
     printed.put(Stream::Lab, call.forwarded().unwrap_or_default());
     for setting in &call.settings {
@@ -38,5 +38,5 @@ fn line(level: &str, now: Time, caller: &str, message: &str, variable: &str) -> 
 }
 
 /// etcdctl's error if a flag and its variable are both set.
-pub const CONFLICT: &str = "conflicting environment variable is shadowed by corresponding command-line flag \
+pub(crate) const CONFLICT: &str = "conflicting environment variable is shadowed by corresponding command-line flag \
                             (either unset environment variable or disable flag))";

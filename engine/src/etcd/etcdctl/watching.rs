@@ -10,7 +10,7 @@ use crate::etcd::{
 
 /// The watches of one stream.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Watching {
+pub(crate) struct Watching {
     watches: Vec<One>,
     last: u64,
     require_leader: bool,
@@ -38,7 +38,7 @@ impl One {
 
 impl Watching {
     /// Records a request that the client sent.
-    pub fn sent(&mut self, request: &WatchRequest) {
+    pub(crate) fn sent(&mut self, request: &WatchRequest) {
         self.require_leader |= request.require_leader;
         for message in &request.says {
             match message {
@@ -55,12 +55,12 @@ impl Watching {
     }
 
     /// Returns the watches that are still active.
-    pub fn all(&self) -> &[One] {
+    pub(crate) fn all(&self) -> &[One] {
         &self.watches
     }
 
     /// Records a response from the member.
-    pub fn received(&mut self, response: &WatchResponse) {
+    pub(crate) fn received(&mut self, response: &WatchResponse) {
         if response.watch_id == ALL && !response.created {
             let begun = self.watches.iter_mut().filter(|one| one.watch_id.is_some());
             return begun.for_each(|one| one.received_up_to(response.header.revision));
@@ -91,7 +91,7 @@ impl Watching {
     }
 
     /// Returns the request that continues the watches at another member; `None` if there are no watches.
-    pub fn resume(&mut self) -> Option<Request> {
+    pub(crate) fn resume(&mut self) -> Option<Request> {
         if self.watches.is_empty() {
             return None;
         }

@@ -81,7 +81,7 @@ impl Lessor {
     ///
     /// # Errors
     /// [`BadRow`] if a lease can't be decoded. etcd panics.
-    pub fn recover(
+    pub(crate) fn recover(
         config: LessorConfig,
         backend: &Backend,
         keys: impl Iterator<Item = (Bytes, LeaseId)>,
@@ -140,7 +140,7 @@ impl Lessor {
     ///
     /// # Errors
     /// There is no such lease.
-    pub fn keys_to_revoke(&self, id: LeaseId) -> Result<Vec<Bytes>, Error> {
+    pub(crate) fn keys_to_revoke(&self, id: LeaseId) -> Result<Vec<Bytes>, Error> {
         let lease = self.leases.get(&id).ok_or(Error::NotFound)?;
         Ok(lease.keys.iter().cloned().collect())
     }
@@ -164,7 +164,7 @@ impl Lessor {
     }
 
     /// Detaches a key from its lease, because the key was deleted or written again.
-    pub fn detach(&mut self, key: &Bytes) {
+    pub(crate) fn detach(&mut self, key: &Bytes) {
         if self.items.is_empty() {
             return;
         }
@@ -175,7 +175,13 @@ impl Lessor {
     }
 
     /// Records the remaining time of a lease from a checkpoint in the log.
-    pub fn checkpoint(&mut self, backend: &mut Backend, id: LeaseId, remaining: i64, clock: Time) {
+    pub(crate) fn checkpoint(
+        &mut self,
+        backend: &mut Backend,
+        id: LeaseId,
+        remaining: i64,
+        clock: Time,
+    ) {
         let persist = self.config.checkpoint_persist;
         let Some(lease) = self.leases.get_mut(&id) else { return };
         let lease = Rc::make_mut(lease);
@@ -189,7 +195,7 @@ impl Lessor {
     }
 
     /// Writes a lease to the database, with the time of its last checkpoint.
-    pub fn persist(&self, backend: &mut Backend, id: LeaseId) {
+    pub(crate) fn persist(&self, backend: &mut Backend, id: LeaseId) {
         self.lookup(id).into_iter().for_each(|lease| lease.persist(backend));
     }
 
@@ -211,7 +217,7 @@ impl Lessor {
     }
 
     /// Returns the configuration.
-    pub fn config(&self) -> LessorConfig {
+    pub(crate) fn config(&self) -> LessorConfig {
         self.config
     }
 
@@ -270,7 +276,7 @@ impl Lease {
 
 /// The key of a row in the `lease` bucket that isn't a valid lease.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct BadRow(pub Bytes);
+pub(crate) struct BadRow(pub Bytes);
 
 impl fmt::Display for BadRow {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -12,7 +12,7 @@
 //! Start reading at [`lessor`].
 
 pub mod lessor;
-pub mod primary;
+pub(crate) mod primary;
 pub mod trace;
 
 pub use lessor::{Error, Lease, LeaseId, Lessor, LessorConfig};

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 /// The leases that the primary has to check next (etcd `leaseExpiredNotifier`, `leaseCheckpointHeap`).
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Primary {
+pub(crate) struct Primary {
     expiries: CowTree<(Time, LeaseId), ()>,
     checkpoints: CowTree<(Time, LeaseId), ()>,
 }
@@ -86,7 +86,7 @@ impl Lessor {
     }
 
     /// Stops keeping the time of leases, because this member is no longer the leader.
-    pub fn demote(&mut self, trace: &mut Sink<Trace>) {
+    pub(crate) fn demote(&mut self, trace: &mut Sink<Trace>) {
         if self.primary.take().is_none() {
             return;
         }
@@ -106,7 +106,7 @@ impl Lessor {
     ///
     /// # Errors
     /// There is no such lease, or this member isn't the primary.
-    pub fn renew(
+    pub(crate) fn renew(
         &mut self,
         id: LeaseId,
         clock: Time,
@@ -125,13 +125,13 @@ impl Lessor {
 
     /// Returns true if this member is the primary, checkpoints are on, and there is a checkpoint for this
     /// lease.
-    pub fn has_checkpoint(&self, id: LeaseId) -> bool {
+    pub(crate) fn has_checkpoint(&self, id: LeaseId) -> bool {
         let is_cut = self.lookup(id).is_some_and(|lease| lease.remaining_ttl > 0);
         self.primary.is_some() && self.config.checkpoint && is_cut
     }
 
     /// Returns true if a lease has expired but isn't revoked yet.
-    pub fn is_expired(&self, id: LeaseId, clock: Time) -> bool {
+    pub(crate) fn is_expired(&self, id: LeaseId, clock: Time) -> bool {
         self.lookup(id).is_some_and(|lease| lease.expiry.is_some_and(|expiry| expiry <= clock))
     }
 
@@ -167,7 +167,7 @@ impl Lessor {
 
     /// Returns the remaining time of the long leases that are due for a checkpoint. The caller writes it to
     /// the log.
-    pub fn due_checkpoints(&mut self, clock: Time) -> Vec<Checkpoint> {
+    pub(crate) fn due_checkpoints(&mut self, clock: Time) -> Vec<Checkpoint> {
         let mut due = Vec::new();
         while let Some(primary) = &mut self.primary
             && due.len() < CHECKPOINTS_MAX
@@ -233,7 +233,7 @@ impl Lessor {
 }
 
 /// The maximum number of leases that are revoked per second (etcd `defaultLeaseRevokeRate`).
-pub const REVOKE_RATE: usize = 1000;
+pub(crate) const REVOKE_RATE: usize = 1000;
 /// etcd `defaultLeaseCheckpointInterval`.
 const CHECKPOINT_INTERVAL: Time = Time::from_ms(300_000);
 /// etcd `maxLeaseCheckpointBatchSize`.

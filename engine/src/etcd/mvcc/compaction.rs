@@ -17,7 +17,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 /// Compactions that aren't finished, and the hashes of those that are.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Compactions {
+pub(crate) struct Compactions {
     /// The compaction in progress comes first.
     jobs: VecDeque<Job>,
     /// The hashes of the last [`HASHES_MAX`] compactions, ascending by revision.
@@ -141,7 +141,7 @@ impl Store {
     }
 
     /// Returns true if a compaction isn't finished yet.
-    pub fn is_compacting(&self) -> bool {
+    pub(crate) fn is_compacting(&self) -> bool {
         !self.compactions.jobs.is_empty()
     }
 
@@ -168,7 +168,7 @@ impl Compactions {
 /// etcd `hashStorageMaxSize`.
 const HASHES_MAX: usize = 10;
 /// The number of rows that etcd reads before it lets other requests use the store (`--experimental-compaction-batch-limit`).
-pub const BATCH_LIMIT: usize = 1000;
+pub(crate) const BATCH_LIMIT: usize = 1000;
 
 #[cfg(test)]
 mod tests {

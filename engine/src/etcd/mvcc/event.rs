@@ -34,14 +34,14 @@ impl ReadField for EventKind {
 
 impl EventKind {
     /// Returns etcd's name for the event.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["PUT", "DELETE"][self as usize]
     }
 }
 
 impl Store {
     /// Calls `found` with every change from one revision on and before another, in order, as far as the rows still exist.
-    pub fn changes(&self, from: i64, before: i64, mut found: impl FnMut(Event)) {
+    pub(crate) fn changes(&self, from: i64, before: i64, mut found: impl FnMut(Event)) {
         let [from, before] = [from, before].map(|main| Revision { main, sub: 0 }.row_key(false));
         if from >= before {
             return;
@@ -69,7 +69,7 @@ messages! {
 
 impl Event {
     /// Returns true if the change created the key.
-    pub fn is_create(&self) -> bool {
+    pub(crate) fn is_create(&self) -> bool {
         self.kind == EventKind::Put && self.kv.create_revision == self.kv.mod_revision
     }
 }

@@ -54,7 +54,7 @@ impl Store {
     ///
     /// # Errors
     /// Fails if the revision was compacted, or doesn't exist yet.
-    pub fn hash(&self, revision: i64) -> Result<KeyHash, Error> {
+    pub(crate) fn hash(&self, revision: i64) -> Result<KeyHash, Error> {
         if let Some(known) = self.compactions.hashes.iter().find(|h| h.revision == revision) {
             return Ok(*known);
         }
@@ -80,12 +80,12 @@ impl Store {
     }
 
     /// Copies the hashes of another store's compactions, because a member keeps them when it loads a leader's snapshot.
-    pub fn keep_hashes_of(&mut self, before: &Store) {
+    pub(crate) fn keep_hashes_of(&mut self, before: &Store) {
         self.compactions.hashes.clone_from(&before.compactions.hashes);
     }
 
     /// Returns the hashes of finished compactions, the oldest first.
-    pub fn compaction_hashes(&self) -> &[KeyHash] {
+    pub(crate) fn compaction_hashes(&self) -> &[KeyHash] {
         &self.compactions.hashes
     }
 }

@@ -68,12 +68,12 @@ impl<V: Clone + Default> IntervalTree<V> {
     }
 
     /// Changes the value of a range. Adds the range first if it isn't there.
-    pub fn update(&mut self, from: &Bytes, to: &End, change: impl FnOnce(&mut V)) {
+    pub(crate) fn update(&mut self, from: &Bytes, to: &End, change: impl FnOnce(&mut V)) {
         self.root = Some(insert(self.root.take(), from, to, change));
     }
 
     /// Returns the value of exactly this range.
-    pub fn get_mut(&mut self, from: &Bytes, to: &End) -> Option<&mut V> {
+    pub(crate) fn get_mut(&mut self, from: &Bytes, to: &End) -> Option<&mut V> {
         let mut link = &mut self.root;
         while let Some(node) = link {
             let node = Rc::make_mut(node);
@@ -87,12 +87,12 @@ impl<V: Clone + Default> IntervalTree<V> {
     }
 
     /// Removes a range.
-    pub fn remove(&mut self, from: &Bytes, to: &End) {
+    pub(crate) fn remove(&mut self, from: &Bytes, to: &End) {
         self.root = remove(self.root.take(), from, to);
     }
 
     /// Calls `found` with the value of each range that contains a key, in the order of the ranges.
-    pub fn stab<'a>(&'a self, key: &[u8], found: &mut impl FnMut(&'a V)) {
+    pub(crate) fn stab<'a>(&'a self, key: &[u8], found: &mut impl FnMut(&'a V)) {
         stab(self.root.as_deref(), key, found);
     }
 }

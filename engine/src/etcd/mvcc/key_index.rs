@@ -27,7 +27,7 @@ pub struct KeyIndex {
 
 /// One life of a key, from the put that created it to the tombstone that deleted it.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Generation {
+pub(crate) struct Generation {
     /// The revision of the put that started it.
     pub created: Revision,
     /// The number of changes so far, including the tombstone and compacted changes.
@@ -46,7 +46,7 @@ pub struct KeyVersion {
 
 impl KeyIndex {
     /// Returns a key of which `revision` is the oldest that's still known (etcd `restore`).
-    pub fn restored(created: Revision, revision: Revision, version: i64) -> KeyIndex {
+    pub(crate) fn restored(created: Revision, revision: Revision, version: i64) -> KeyIndex {
         let mut revisions = Revisions::default();
         revisions.push(revision);
         let live = Generation { created, version, revisions };
@@ -54,13 +54,13 @@ impl KeyIndex {
     }
 
     /// Returns a deleted key of which only the tombstone is still known (etcd `restoreTombstone`).
-    pub fn restored_tombstone(revision: Revision) -> KeyIndex {
+    pub(crate) fn restored_tombstone(revision: Revision) -> KeyIndex {
         let KeyIndex { modified, live, .. } = KeyIndex::restored(revision, revision, 1);
         KeyIndex { modified, ended: vec![Rc::new(live)], live: Generation::default() }
     }
 
     /// Adds a revision and returns the new version. The first revision of a generation creates the key.
-    pub fn put(&mut self, revision: Revision) -> KeyVersion {
+    pub(crate) fn put(&mut self, revision: Revision) -> KeyVersion {
         // Reads search the revisions by halves, so one out of order would give wrong answers.
         assert!(revision > self.modified, "put at {revision}, modified at {}", self.modified);
         if self.live.revisions.is_empty() {
@@ -73,7 +73,7 @@ impl KeyIndex {
     }
 
     /// Ends the present generation. If the key is already deleted, does nothing and returns false.
-    pub fn tombstone(&mut self, revision: Revision) -> bool {
+    pub(crate) fn tombstone(&mut self, revision: Revision) -> bool {
         if self.live.revisions.is_empty() {
             // A generation of nothing but a tombstone would record a deletion that never happened.
             return false;
@@ -123,7 +123,7 @@ impl KeyIndex {
     }
 
     /// Returns true if a compaction at main revision `at` has anything to remove here.
-    pub fn is_compacted_by(&self, at: i64) -> bool {
+    pub(crate) fn is_compacted_by(&self, at: i64) -> bool {
         let (generation, newest) = self.find_compacted(at);
         generation > 0 || newest.is_some_and(|newest| newest > 0) || !self.is_known()
     }
@@ -155,7 +155,7 @@ impl KeyIndex {
 
     /// Returns the revision that counts for the hash of the store at main revision `at` (etcd `keep`). A tombstone doesn't count,
     /// because servers before 3.5.16 remove it and must get the same hash.
-    pub fn keep(&self, at: i64) -> Option<Revision> {
+    pub(crate) fn keep(&self, at: i64) -> Option<Revision> {
         let (generation, _) = self.find_compacted(at);
         let tombstone = self.ended.get(generation).and_then(|ended| ended.revisions.last());
         self.kept(at).filter(|kept| Some(*kept) != tombstone)

@@ -12,21 +12,21 @@
 //!
 //! Read [`key_index`], then [`store`] and [`mod@write`].
 
-pub mod compaction;
+pub(crate) mod compaction;
 pub mod event;
-pub mod hash;
+pub(crate) mod hash;
 pub mod interval_tree;
 pub mod key_index;
-pub mod key_value;
+pub(crate) mod key_value;
 pub mod read;
 pub mod restore;
-pub mod revision;
+pub(crate) mod revision;
 pub mod store;
-pub mod trace;
-pub mod tree_index;
+pub(crate) mod trace;
+pub(crate) mod tree_index;
 pub mod watchable;
 pub mod watcher;
-pub mod watcher_group;
+pub(crate) mod watcher_group;
 pub mod write;
 
 pub use compaction::Batch;
@@ -39,7 +39,7 @@ pub use restore::RestoreError;
 pub use revision::Revision;
 pub use store::{Row, Store};
 pub use trace::Trace;
-pub use tree_index::TreeIndex;
+pub(crate) use tree_index::TreeIndex;
 pub use watchable::{Watchable, Wish};
 pub use watcher::{WatchStream, Watched, Watcher, WatcherId, WatcherResponse};
 pub use watcher_group::{Ids, WatcherGroup};

@@ -26,7 +26,7 @@ impl<'a> KeyRange<'a> {
     }
 
     /// Returns the range as bounds of an ordered map.
-    pub fn bounds(self) -> (Bound<&'a [u8]>, Bound<&'a [u8]>) {
+    pub(crate) fn bounds(self) -> (Bound<&'a [u8]>, Bound<&'a [u8]>) {
         match self {
             KeyRange::One(key) => (Bound::Included(key), Bound::Included(key)),
             KeyRange::Between(from, to) => (Bound::Included(from), Bound::Excluded(to)),
@@ -90,7 +90,7 @@ pub struct ReadTxn<'a> {
 
 impl ReadTxn<'_> {
     /// Returns the revision of a read that doesn't ask for one.
-    pub fn revision(&self) -> i64 {
+    pub(crate) fn revision(&self) -> i64 {
         self.current_revision
     }
 

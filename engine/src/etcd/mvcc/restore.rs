@@ -59,7 +59,7 @@ impl Store {
     ///
     /// # Errors
     /// As [`Store::restore`].
-    pub fn restore_traced(
+    pub(crate) fn restore_traced(
         backend: Backend,
         release: &Release,
         trace: &mut Sink<Trace>,

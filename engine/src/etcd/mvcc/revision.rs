@@ -45,14 +45,14 @@ same_in_every_language!(Revision);
 /// Revisions in ascending order. All clones share the full chunks, so a key that was written a hundred thousand times isn't
 /// copied as a whole into every keyframe.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Revisions {
+pub(crate) struct Revisions {
     chunks: Vec<Rc<[Revision; CHUNK]>>,
     tail: Vec<Revision>,
 }
 
 impl Revisions {
     /// Adds a revision that is above all others.
-    pub fn push(&mut self, revision: Revision) {
+    pub(crate) fn push(&mut self, revision: Revision) {
         debug_assert!(self.last() < Some(revision), "{revision} is out of order");
         if let Ok(chunk) = <&[Revision; CHUNK]>::try_from(&self.tail[..]) {
             self.chunks.push(Rc::new(*chunk));
@@ -64,7 +64,7 @@ impl Revisions {
     }
 
     /// Removes the first `n` revisions.
-    pub fn forget(&mut self, n: usize) {
+    pub(crate) fn forget(&mut self, n: usize) {
         if n > 0 {
             let left: Vec<Revision> = self.iter().skip(n).collect();
             *self = Revisions::default();
@@ -73,17 +73,17 @@ impl Revisions {
     }
 
     /// Returns the number of revisions.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.chunks.len() * CHUNK + self.tail.len()
     }
 
     /// Returns true if there are no revisions.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.tail.is_empty()
     }
 
     /// Returns the revision at position `i`.
-    pub fn get(&self, i: usize) -> Option<Revision> {
+    pub(crate) fn get(&self, i: usize) -> Option<Revision> {
         match self.chunks.get(i / CHUNK) {
             Some(chunk) => Some(chunk[i % CHUNK]),
             None => self.tail.get(i - self.chunks.len() * CHUNK).copied(),
@@ -91,17 +91,17 @@ impl Revisions {
     }
 
     /// Returns the lowest revision.
-    pub fn first(&self) -> Option<Revision> {
+    pub(crate) fn first(&self) -> Option<Revision> {
         self.get(0)
     }
 
     /// Returns the highest revision.
-    pub fn last(&self) -> Option<Revision> {
+    pub(crate) fn last(&self) -> Option<Revision> {
         self.tail.last().copied()
     }
 
     /// Returns how many revisions have a main revision of at most `main`.
-    pub fn count_up_to(&self, main: i64) -> usize {
+    pub(crate) fn count_up_to(&self, main: i64) -> usize {
         if self.tail.first().is_some_and(|first| first.main <= main) {
             let in_tail = self.tail.partition_point(|revision| revision.main <= main);
             return self.chunks.len() * CHUNK + in_tail;
@@ -115,7 +115,7 @@ impl Revisions {
     }
 
     /// Returns all revisions, ascending.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = Revision> {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = Revision> {
         self.chunks.iter().flat_map(|chunk| chunk.iter()).chain(&self.tail).copied()
     }
 }

@@ -40,7 +40,7 @@ impl Store {
     }
 
     /// Returns an empty store over a file that has no rows yet.
-    pub fn over(backend: Backend) -> Store {
+    pub(crate) fn over(backend: Backend) -> Store {
         Store {
             backend,
             index: TreeIndex::default(),
@@ -116,7 +116,7 @@ impl Store {
     }
 
     /// Returns the file under the store, to write what isn't a key: consistent index, members, leases.
-    pub fn backend_mut(&mut self) -> &mut Backend {
+    pub(crate) fn backend_mut(&mut self) -> &mut Backend {
         &mut self.backend
     }
 }

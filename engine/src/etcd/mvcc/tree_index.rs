@@ -7,13 +7,13 @@ use std::{collections::BTreeSet, rc::Rc};
 /// Every key that the store knows. Deleted keys stay until a compaction removes them. In etcd, the index is a `google/btree` of
 /// degree 32 that only exists in memory.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct TreeIndex {
+pub(crate) struct TreeIndex {
     tree: CowTree<Bytes, Rc<KeyIndex>>,
 }
 
 impl TreeIndex {
     /// Adds a revision of `key`.
-    pub fn put(&mut self, key: &Bytes, revision: Revision) -> KeyVersion {
+    pub(crate) fn put(&mut self, key: &Bytes, revision: Revision) -> KeyVersion {
         self.change(key, |key_index| key_index.put(revision))
     }
 
@@ -23,19 +23,25 @@ impl TreeIndex {
     }
 
     /// Deletes `key`. Returns false if the key doesn't exist.
-    pub fn tombstone(&mut self, key: &[u8], revision: Revision) -> bool {
+    pub(crate) fn tombstone(&mut self, key: &[u8], revision: Revision) -> bool {
         let key_index = self.tree.get_mut(key);
         key_index.is_some_and(|key_index| Rc::make_mut(key_index).tombstone(revision))
     }
 
     /// Adds a key whose rows before `revision` were compacted, or which was created there.
-    pub fn restore(&mut self, key: &Bytes, created: Revision, revision: Revision, version: i64) {
+    pub(crate) fn restore(
+        &mut self,
+        key: &Bytes,
+        created: Revision,
+        revision: Revision,
+        version: i64,
+    ) {
         let key_index = KeyIndex::restored(created, revision, version);
         self.tree.insert(key.clone(), Rc::new(key_index));
     }
 
     /// Adds a deleted key whose rows before the tombstone were compacted.
-    pub fn restore_tombstone(&mut self, key: &Bytes, revision: Revision) {
+    pub(crate) fn restore_tombstone(&mut self, key: &Bytes, revision: Revision) {
         self.tree.insert(key.clone(), Rc::new(KeyIndex::restored_tombstone(revision)));
     }
 
@@ -65,12 +71,12 @@ impl TreeIndex {
     }
 
     /// Returns the generations of one key.
-    pub fn key_index(&self, key: &[u8]) -> Option<&KeyIndex> {
+    pub(crate) fn key_index(&self, key: &[u8]) -> Option<&KeyIndex> {
         self.tree.get(key).map(|key_index| &**key_index)
     }
 
     /// Returns the keys of a range that existed at main revision `at`, in key order.
-    pub fn range(
+    pub(crate) fn range(
         &self,
         range: KeyRange<'_>,
         at: i64,
@@ -81,12 +87,12 @@ impl TreeIndex {
     }
 
     /// Returns every key with its generations, in key order.
-    pub fn iter(&self) -> impl Iterator<Item = (&Bytes, &KeyIndex)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&Bytes, &KeyIndex)> {
         self.tree.iter().map(|(key, key_index)| (key, &**key_index))
     }
 
     /// Returns the B-tree, for a picture of its nodes.
-    pub fn tree(&self) -> &CowTree<Bytes, Rc<KeyIndex>> {
+    pub(crate) fn tree(&self) -> &CowTree<Bytes, Rc<KeyIndex>> {
         &self.tree
     }
 }

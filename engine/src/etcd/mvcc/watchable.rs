@@ -93,7 +93,7 @@ impl Watchable {
     }
 
     /// Closes a stream and removes its watchers, because the client is gone.
-    pub fn close(&mut self, stream: StreamId) {
+    pub(crate) fn close(&mut self, stream: StreamId) {
         self.streams.ready.retain(|ready| *ready != stream);
         let Some(closed) = self.streams.all.remove(&stream) else { return };
         closed.watchers.values().for_each(|id| self.forget(*id));
@@ -159,7 +159,7 @@ impl Watchable {
     }
 
     /// Removes a watcher. Returns false if the stream has none with this ID.
-    pub fn cancel(&mut self, stream: StreamId, watch_id: i64) -> bool {
+    pub(crate) fn cancel(&mut self, stream: StreamId, watch_id: i64) -> bool {
         let of = self.streams.all.get_mut(&stream);
         let Some(id) = of.and_then(|stream| stream.watchers.remove(&watch_id)) else {
             return false;
@@ -241,7 +241,7 @@ impl Watchable {
     }
 
     /// Marks a stream as ready, because its client takes more now and the stream may have something to send.
-    pub fn look_at(&mut self, stream: StreamId) {
+    pub(crate) fn look_at(&mut self, stream: StreamId) {
         self.streams.ready.push(stream);
     }
 
@@ -351,7 +351,13 @@ impl Watchable {
     }
 
     /// Reports the revision to one watcher, or with −1 to all watchers of a stream, if they have got every event so far.
-    pub fn progress(&mut self, stream: StreamId, watch_id: i64, revision: i64, release: &Release) {
+    pub(crate) fn progress(
+        &mut self,
+        stream: StreamId,
+        watch_id: i64,
+        revision: i64,
+        release: &Release,
+    ) {
         let Some(of) = self.streams.all.get_mut(&stream) else { return };
         let ids: Vec<WatcherId> = match watch_id {
             ALL => of.watchers.values().copied().collect(),
@@ -373,7 +379,7 @@ impl Watchable {
     }
 
     /// Lets all synced watchers catch up again, because a leader's snapshot has replaced the store.
-    pub fn restore(&mut self) {
+    pub(crate) fn restore(&mut self) {
         // The snapshot's changes never passed through `notify`, so a synced watcher would miss
         // them.
         for id in std::mem::take(&mut self.synced).iter() {
@@ -400,7 +406,7 @@ impl Watchable {
     }
 
     /// Returns the watchers whose start revision was forgotten, each with that revision.
-    pub fn forgotten_starts(&self) -> impl Iterator<Item = (&Watcher, i64)> {
+    pub(crate) fn forgotten_starts(&self) -> impl Iterator<Item = (&Watcher, i64)> {
         let watchers = self.forgotten_starts.iter().filter_map(|id| self.watchers.get(id));
         watchers.map(|watcher| (watcher, watcher.start_revision))
     }
@@ -427,7 +433,7 @@ impl Watchable {
 }
 
 /// Stands for all watchers of a stream (clientv3 `InvalidWatchID`).
-pub const ALL: i64 = -1;
+pub(crate) const ALL: i64 = -1;
 /// The most watchers that catch up in one round (etcd `maxWatchersPerSync`).
 const WATCHERS_MAX: usize = 512;
 /// The most revisions that one watcher gets in one round (etcd `watchBatchMaxRevs`).

@@ -8,7 +8,7 @@ use std::rc::Rc;
 /// Identifies a watcher at its member. The first watcher has ID 1, and later ones have higher IDs.
 pub type WatcherId = u64;
 /// Identifies a stream at its member.
-pub type StreamId = u64;
+pub(crate) type StreamId = u64;
 
 /// A watcher that gets the changes of a key or of a range.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -134,7 +134,7 @@ impl Default for WatchStreams {
 
 impl WatchStreams {
     /// Enqueues events for a watcher. Returns false if there's no room. Returns true if the watcher wants none of the events.
-    pub fn enqueue_events(
+    pub(crate) fn enqueue_events(
         &mut self,
         watcher: &Watcher,
         events: &Rc<Vec<Event>>,
@@ -150,7 +150,7 @@ impl WatchStreams {
     }
 
     /// Adds a response to a stream. Returns false if there's no room.
-    pub fn enqueue(&mut self, id: StreamId, response: WatcherResponse) -> bool {
+    pub(crate) fn enqueue(&mut self, id: StreamId, response: WatcherResponse) -> bool {
         let Some(stream) = self.all.get_mut(&id) else { return true };
         if stream.queue.len() >= self.queue_max {
             // Waiting for room would let one slow client hold up every write, and an endless queue

@@ -59,7 +59,7 @@ impl WatcherGroup {
     }
 
     /// Calls `found` with the watchers of a key, one list at a time.
-    pub fn of_key<'a>(&'a self, key: &Bytes, found: &mut impl FnMut(&'a Ids)) {
+    pub(crate) fn of_key<'a>(&'a self, key: &Bytes, found: &mut impl FnMut(&'a Ids)) {
         self.keys.get(&**key).into_iter().for_each(&mut *found);
         self.ranges.stab(key, found);
     }

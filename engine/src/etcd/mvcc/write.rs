@@ -53,7 +53,7 @@ impl<'a> WriteTxn<'a> {
     }
 
     /// Deletes the keys of a range. Returns how many keys there were, and the store's revision.
-    pub fn delete_range(&mut self, range: KeyRange<'_>) -> (i64, i64) {
+    pub(crate) fn delete_range(&mut self, range: KeyRange<'_>) -> (i64, i64) {
         let at = self.store.current_revision;
         // `at` includes this transaction's changes so far, so no key gets two tombstones in a row.
         let keys: Vec<Bytes> =
@@ -100,7 +100,7 @@ impl<'a> WriteTxn<'a> {
     }
 
     /// Returns a view of the store, and the sink for the traces of its reads.
-    pub fn read_traced(&mut self) -> (ReadTxn<'_>, &mut Sink<Trace>) {
+    pub(crate) fn read_traced(&mut self) -> (ReadTxn<'_>, &mut Sink<Trace>) {
         (self.store.read(), self.trace)
     }
 }

@@ -105,7 +105,7 @@ impl Default for Config {
 
 impl Config {
     /// Replaces zeros with the values that they stand for. Returns an error if a parameter isn't valid.
-    pub fn validated(mut self) -> Result<Config, RaftError> {
+    pub(crate) fn validated(mut self) -> Result<Config, RaftError> {
         let wrong = |why| Err(RaftError::Config(why));
         if self.id == NONE {
             return wrong("cannot use none as id");

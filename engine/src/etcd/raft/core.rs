@@ -89,7 +89,7 @@ pub struct Raft {
 
 impl Raft {
     /// Creates a member that starts, or restarts, with the contents of `storage`. `tracing` turns the trace on from the start.
-    pub fn new(
+    pub(crate) fn new(
         config: Config,
         storage: MemoryStorage,
         rng: Rng,
@@ -167,7 +167,7 @@ impl Raft {
     }
 
     /// Advances the member's clock by one tick.
-    pub fn tick(&mut self) {
+    pub(crate) fn tick(&mut self) {
         if self.role == Role::Leader {
             self.tick_heartbeat();
         } else {
@@ -184,7 +184,7 @@ impl Raft {
     }
 
     /// Takes random numbers from `rng` from now on. The election timeout is drawn again, from the ticks that haven't passed yet.
-    pub fn reseed(&mut self, rng: Rng) {
+    pub(crate) fn reseed(&mut self, rng: Rng) {
         self.rng = rng;
         let base = self.config.election_tick;
         let (least, most) = (base.max(self.election_elapsed + 1), 2 * base - 1);
@@ -195,7 +195,7 @@ impl Raft {
     }
 
     /// Returns the state that the member may lose in a crash.
-    pub fn soft_state(&self) -> SoftState {
+    pub(crate) fn soft_state(&self) -> SoftState {
         SoftState { lead: self.lead, role: self.role }
     }
 
@@ -206,7 +206,7 @@ impl Raft {
 
     /// Returns true if this member may become leader. It must be a voter, and no snapshot may be waiting for
     /// its disk.
-    pub fn is_promotable(&self) -> bool {
+    pub(crate) fn is_promotable(&self) -> bool {
         self.raft_log.unstable.snapshot.is_none()
             && self.tracker.get(self.id).is_some_and(|pr| !pr.is_learner)
     }

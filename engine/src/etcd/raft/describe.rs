@@ -98,18 +98,18 @@ pub fn ready(ready: &Ready) -> String {
 }
 
 /// `Lead:1 State:StateLeader`
-pub fn soft_state(state: &SoftState) -> String {
+pub(crate) fn soft_state(state: &SoftState) -> String {
     format!("Lead:{} State:{}", state.lead, state.role)
 }
 
 /// `Term:1 Vote:1 Commit:4`
-pub fn hard_state(state: &HardState) -> String {
+pub(crate) fn hard_state(state: &HardState) -> String {
     let vote = if state.vote == NONE { String::new() } else { format!(" Vote:{}", state.vote) };
     format!("Term:{}{vote} Commit:{}", state.term, state.commit)
 }
 
 /// `Index:4 Term:1 ConfState:…`
-pub fn snapshot(snapshot: &Snapshot) -> String {
+pub(crate) fn snapshot(snapshot: &Snapshot) -> String {
     let metadata = &snapshot.metadata;
     let state = conf_state(&metadata.conf_state);
     format!("Index:{} Term:{} ConfState:{state}", metadata.index, metadata.term)
@@ -128,7 +128,7 @@ pub fn conf_state(state: &ConfState) -> String {
 }
 
 /// `transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:4}`
-pub fn conf_change(change: &ConfChangeV2) -> String {
+pub(crate) fn conf_change(change: &ConfChangeV2) -> String {
     let mut text = format!("transition:ConfChangeTransition{:?}", change.transition);
     for single in &change.changes {
         let (kind, id) = (single.change_type, single.node_id);

@@ -22,7 +22,10 @@ pub enum ChangeRefused {
 
 impl Raft {
     /// Applies a committed configuration change to this member.
-    pub fn apply_conf_change(&mut self, change: &ConfChangeV2) -> Result<ConfState, RaftError> {
+    pub(crate) fn apply_conf_change(
+        &mut self,
+        change: &ConfChangeV2,
+    ) -> Result<ConfState, RaftError> {
         let last_index = self.raft_log.last_index();
         let changer = Changer { tracker: &self.tracker, last_index };
         let changed = if change.leave_joint() {

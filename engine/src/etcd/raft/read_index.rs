@@ -70,7 +70,7 @@ impl ReadOnly {
     }
 
     /// Returns the members that have acknowledged this read or a later one.
-    pub fn acked_by(&self, number: u64) -> Vec<NodeId> {
+    pub(crate) fn acked_by(&self, number: u64) -> Vec<NodeId> {
         let acks = self.acks.iter().filter(|(_, acked)| *acked >= number);
         acks.map(|(id, _)| *id).collect()
     }

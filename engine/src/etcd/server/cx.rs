@@ -36,29 +36,29 @@ pub(crate) struct Counters {
 }
 
 impl Counters {
-    pub fn new(member: NodeId, now: Time) -> Counters {
+    pub(crate) fn new(member: NodeId, now: Time) -> Counters {
         Counters { ids: IdGenerator::new(member, now), writes: 0, timers: 0 }
     }
 }
 
 impl Cx<'_> {
     /// Records a trace, if tracing is on.
-    pub fn trace<T: Into<Trace>>(&mut self, make: impl FnOnce() -> T) {
+    pub(crate) fn trace<T: Into<Trace>>(&mut self, make: impl FnOnce() -> T) {
         self.out.trace(make);
     }
 
     /// Marks that the process has reached this failpoint, where it may be set to crash.
-    pub fn reach(&mut self, at: Failpoint) {
+    pub(crate) fn reach(&mut self, at: Failpoint) {
         self.out.reach(at);
     }
 
     /// Requests an effect.
-    pub fn effect(&mut self, effect: Effect) {
+    pub(crate) fn effect(&mut self, effect: Effect) {
         self.out.effects.push(effect);
     }
 
     /// Sends a response whose header is already complete, or an error.
-    pub fn answer(&mut self, to: ReplyTo, result: Result<Response, RpcError>) {
+    pub(crate) fn answer(&mut self, to: ReplyTo, result: Result<Response, RpcError>) {
         match result {
             // members have no streams between each other
             Ok(response) if response.is_streamed() && to.is_client() => {
@@ -76,7 +76,7 @@ impl Cx<'_> {
     }
 
     /// Fills in the response header (`v3rpc/header.go`) and sends the response.
-    pub fn reply(&mut self, to: ReplyTo, mut result: Result<Response, RpcError>) {
+    pub(crate) fn reply(&mut self, to: ReplyTo, mut result: Result<Response, RpcError>) {
         if let Ok(response) = &mut result {
             let header = response.header_mut();
             header.cluster_id = self.cluster_id;
@@ -86,23 +86,23 @@ impl Cx<'_> {
         self.answer(to, result);
     }
 
-    pub fn next_id(&mut self) -> u64 {
+    pub(crate) fn next_id(&mut self) -> u64 {
         self.counters.ids.next_id()
     }
 
-    pub fn next_token(&mut self, what: Write) -> DiskToken {
+    pub(crate) fn next_token(&mut self, what: Write) -> DiskToken {
         self.counters.writes += 1;
         DiskToken { number: self.counters.writes, what }
     }
 
     /// Starts a disk write.
-    pub fn write(&mut self, what: Write, ops: Vec<DiskOp>) -> DiskToken {
+    pub(crate) fn write(&mut self, what: Write, ops: Vec<DiskOp>) -> DiskToken {
         let token = self.next_token(what);
         self.effect(Effect::Disk(token, ops));
         token
     }
 
-    pub fn set_timer(&mut self, what: Timer, after: Time) -> TimerToken {
+    pub(crate) fn set_timer(&mut self, what: Timer, after: Time) -> TimerToken {
         self.counters.timers += 1;
         let token = TimerToken { number: self.counters.timers, what };
         self.effect(Effect::Timer { token, after });
@@ -110,19 +110,19 @@ impl Cx<'_> {
     }
 
     /// Sets a timer for the next run of a loop that has run once per `every` since the process started.
-    pub fn set_loop_timer(&mut self, what: Timer, every: Time) -> TimerToken {
+    pub(crate) fn set_loop_timer(&mut self, what: Timer, every: Time) -> TimerToken {
         self.set_timer(what, Time(every.us() - self.clock.since(self.begun).us() % every.us()))
     }
 
     /// Stops a timer, if it's set.
-    pub fn stop_timer(&mut self, timer: Option<TimerToken>) {
+    pub(crate) fn stop_timer(&mut self, timer: Option<TimerToken>) {
         if let Some(timer) = timer {
             self.effect(Effect::StopTimer(timer));
         }
     }
 
     /// Registers a waiter. It times out with the client's deadline, or after `most` if that comes first.
-    pub fn wait(&mut self, to: ReplyTo, most: Option<Time>) -> Waiter {
+    pub(crate) fn wait(&mut self, to: ReplyTo, most: Option<Time>) -> Waiter {
         let left = to.deadline.since(self.now);
         let timer = self.set_timer(Timer::Deadline, most.map_or(left, |most| left.min(most)));
         Waiter { reply_to: to, since: self.now, timer }

@@ -92,7 +92,7 @@ pub(super) struct LeaderChecks {
 
 impl EtcdServer {
     /// Takes random numbers from `rng` from now on.
-    pub fn reseed(&mut self, rng: Rng) {
+    pub(crate) fn reseed(&mut self, rng: Rng) {
         self.node.raft.reseed(rng);
     }
 

@@ -65,7 +65,7 @@ impl Failpoint {
     }
 
     /// Returns the point with this name.
-    pub fn named(name: &str) -> Option<Failpoint> {
+    pub(crate) fn named(name: &str) -> Option<Failpoint> {
         Failpoint::NAMED.iter().find(|(known, _)| *known == name).map(|(_, point)| *point)
     }
 }

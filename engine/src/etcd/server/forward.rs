@@ -17,7 +17,7 @@ pub(super) struct Forwards(BTreeMap<u64, Forwarded>);
 
 /// A request that is waiting for another member's answer.
 #[derive(Clone, PartialEq, Hash, Debug)]
-pub struct Forwarded {
+pub(crate) struct Forwarded {
     pub waiter: Waiter,
     pub request: Request,
     /// The member that received the request; [`NONE`] while there's no leader.
@@ -27,12 +27,12 @@ pub struct Forwarded {
 }
 
 impl Forwards {
-    pub fn all(&self) -> &BTreeMap<u64, Forwarded> {
+    pub(crate) fn all(&self) -> &BTreeMap<u64, Forwarded> {
         &self.0
     }
 
     /// Forwards a request to the leader, as soon as there is one.
-    pub fn forward(&mut self, cx: &mut Cx<'_>, lead: NodeId, to: ReplyTo, request: Request) {
+    pub(crate) fn forward(&mut self, cx: &mut Cx<'_>, lead: NodeId, to: ReplyTo, request: Request) {
         let request_id = cx.next_id();
         let waiter = cx.wait(to, Some(cx.request_timeout));
         let mut forwarded = Forwarded { waiter, request, to: lead, retry: None };
@@ -46,7 +46,7 @@ impl Forwards {
     }
 
     /// Handles an answer. A second answer to the same request is ignored. `revision` is that of this member's store.
-    pub fn answered(
+    pub(crate) fn answered(
         &mut self,
         cx: &mut Cx<'_>,
         (from, request_id): (NodeId, u64),
@@ -78,7 +78,11 @@ impl Forwards {
 
     /// Handles a change of the leader. The old leader won't answer any more, and requests that were waiting for a leader can now
     /// be sent. If this member is the new leader, returns them, so that it answers them itself.
-    pub fn leader_changed(&mut self, cx: &mut Cx<'_>, lead: NodeId) -> BTreeMap<u64, Forwarded> {
+    pub(crate) fn leader_changed(
+        &mut self,
+        cx: &mut Cx<'_>,
+        lead: NodeId,
+    ) -> BTreeMap<u64, Forwarded> {
         for forwarded in self.0.values_mut() {
             if forwarded.request.is_for_leader() && forwarded.to != lead {
                 forwarded.to = NONE;
@@ -106,14 +110,14 @@ impl Forwards {
     }
 
     /// Sends the request again, because the answer may have been lost.
-    pub fn retry(&mut self, cx: &mut Cx<'_>, request_id: u64) {
+    pub(crate) fn retry(&mut self, cx: &mut Cx<'_>, request_id: u64) {
         let Some(forwarded) = self.0.get_mut(&request_id) else { return };
         cx.trace(|| trace::Forward::ForwardRetried { request_id, to: forwarded.to });
         forwarded.send(cx, request_id);
     }
 
     /// Ends the wait of a request. Returns `None` if the waiter isn't here.
-    pub fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
+    pub(crate) fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
         let (request_id, left) = self.0.extract_if(.., |_, f| why.is_for(&f.waiter)).next()?;
         cx.trace(|| trace::Forward::ForwardGivenUp { request_id });
         cx.stop_timer(left.retry);

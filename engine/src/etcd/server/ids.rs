@@ -5,20 +5,20 @@ use crate::base::{NodeId, Time};
 /// Generates IDs. The high 16 bits are the member, then come 40 bits with the start time in milliseconds, then an 8-bit counter
 /// that overflows into the time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct IdGenerator {
+pub(crate) struct IdGenerator {
     prefix: u64,
     suffix: u64,
 }
 
 impl IdGenerator {
     /// Creates a generator for the process of `member` that started at `now`.
-    pub fn new(member: NodeId, now: Time) -> IdGenerator {
+    pub(crate) fn new(member: NodeId, now: Time) -> IdGenerator {
         let started_ms = (now.us() / 1000) & ((1 << 40) - 1);
         IdGenerator { prefix: (member & 0xffff) << 48, suffix: started_ms << 8 }
     }
 
     /// Returns the next ID.
-    pub fn next_id(&mut self) -> u64 {
+    pub(crate) fn next_id(&mut self) -> u64 {
         self.suffix += 1;
         self.prefix | (self.suffix & ((1 << 48) - 1))
     }

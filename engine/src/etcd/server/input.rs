@@ -32,12 +32,12 @@ pub struct ReplyTo {
 
 impl ReplyTo {
     /// Returns true if the caller is a client, and not a member that forwards a request.
-    pub fn is_client(&self) -> bool {
+    pub(crate) fn is_client(&self) -> bool {
         matches!(self.caller, Peer::Client(_))
     }
 
     /// Returns true if this is the request with this ID from this caller.
-    pub fn is(&self, caller: Peer, request: RequestId) -> bool {
+    pub(crate) fn is(&self, caller: Peer, request: RequestId) -> bool {
         (self.caller, self.request) == (caller, request)
     }
 }
@@ -134,7 +134,7 @@ impl Output {
     }
 
     /// Returns the failpoint if the process has reached it. Only the effects and traces from before that point are kept.
-    pub fn end_at_failpoint(&mut self) -> Option<Failpoint> {
+    pub(crate) fn end_at_failpoint(&mut self) -> Option<Failpoint> {
         // the next input may belong to another process
         let failpoint = self.failpoint.take();
         let (effects, traces) = self.reached.take()?;

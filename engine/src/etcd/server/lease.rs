@@ -25,7 +25,7 @@ pub(super) struct Leases {
 
 impl Leases {
     /// Remembers a client's keepalive stream that needs a leader. A new stream is refused while there's none.
-    pub fn require_leader(&mut self, to: ReplyTo, has_leader: bool) -> Result<(), RpcError> {
+    pub(crate) fn require_leader(&mut self, to: ReplyTo, has_leader: bool) -> Result<(), RpcError> {
         if !has_leader && !self.streams.contains_key(&(to.caller, to.request)) {
             return Err(RpcError::NoLeader);
         }
@@ -34,18 +34,18 @@ impl Leases {
     }
 
     /// Forgets a stream whose client is gone.
-    pub fn close(&mut self, caller: Peer, request: RequestId) {
+    pub(crate) fn close(&mut self, caller: Peer, request: RequestId) {
         self.streams.remove(&(caller, request));
     }
 
     /// Removes and returns the streams that need a leader.
-    pub fn take_streams(&mut self) -> BTreeMap<(Peer, RequestId), ReplyTo> {
+    pub(crate) fn take_streams(&mut self) -> BTreeMap<(Peer, RequestId), ReplyTo> {
         std::mem::take(&mut self.streams)
     }
 
     /// Renews a lease, or keeps the request until that's possible. If the lease has a checkpoint, the log has to clear it first.
     /// Otherwise a new leader would use the old remaining time. In that case, returns the checkpoint to propose.
-    pub fn renew(
+    pub(crate) fn renew(
         &mut self,
         cx: &mut Cx<'_>,
         applied: &mut Applied,
@@ -73,26 +73,26 @@ impl Leases {
     }
 
     /// Removes and returns the renewals that are waiting for this lease.
-    pub fn take_renewals(&mut self, id: LeaseId) -> Vec<(LeaseId, ReplyTo)> {
+    pub(crate) fn take_renewals(&mut self, id: LeaseId) -> Vec<(LeaseId, ReplyTo)> {
         self.late.extract_if(.., |(of, _)| *of == id).collect()
     }
 
     /// Answers the renewals that were waiting for a lease which is now revoked.
-    pub fn revoked(&mut self, cx: &mut Cx<'_>, applied: &Applied, id: LeaseId) {
+    pub(crate) fn revoked(&mut self, cx: &mut Cx<'_>, applied: &Applied, id: LeaseId) {
         for (id, to) in self.take_renewals(id) {
             cx.reply(to, Ok(kept_alive(applied, id, 0)));
         }
     }
 
     /// Fails the renewals of a lease whose checkpoint couldn't be cleared. The clients can try again.
-    pub fn checkpoint_failed(&mut self, cx: &mut Cx<'_>, id: LeaseId, error: &RpcError) {
+    pub(crate) fn checkpoint_failed(&mut self, cx: &mut Cx<'_>, id: LeaseId, error: &RpcError) {
         for (_, to) in self.take_renewals(id) {
             cx.reply(to, Err(error.clone()));
         }
     }
 
     /// Makes the lessor the primary one, which keeps the time of leases. Returns the waiting renewals, to be tried again.
-    pub fn promote(
+    pub(crate) fn promote(
         &mut self,
         cx: &mut Cx<'_>,
         lessor: &mut Lessor,
@@ -105,21 +105,25 @@ impl Leases {
     }
 
     /// Demotes the lessor, because this member is no longer the leader. Returns the waiting renewals, to be forwarded.
-    pub fn demote(&mut self, cx: &mut Cx<'_>, lessor: &mut Lessor) -> Vec<(LeaseId, ReplyTo)> {
+    pub(crate) fn demote(
+        &mut self,
+        cx: &mut Cx<'_>,
+        lessor: &mut Lessor,
+    ) -> Vec<(LeaseId, ReplyTo)> {
         cx.out.traces.lend(|reasons| lessor.demote(reasons));
         cx.stop_timer(self.timer.take());
         std::mem::take(&mut self.late)
     }
 
     /// Schedules the next check for expired leases, if this member keeps the time of any lease.
-    pub fn check_later(&mut self, cx: &mut Cx<'_>, lessor: &Lessor) {
+    pub(crate) fn check_later(&mut self, cx: &mut Cx<'_>, lessor: &Lessor) {
         if self.timer.is_none() && lessor.is_primary() && !lessor.is_empty() {
             self.timer = Some(cx.set_loop_timer(Timer::ExpireLeases, LOOP_INTERVAL));
         }
     }
 
     /// Returns the leases that have expired, and the checkpoints that are due for long leases.
-    pub fn check(
+    pub(crate) fn check(
         &mut self,
         cx: &mut Cx<'_>,
         lessor: &mut Lessor,

@@ -39,7 +39,7 @@ pub struct Proposal {
 
 /// An entry that is waiting for a leader.
 #[derive(Clone, PartialEq, Hash, Debug)]
-pub struct Parked {
+pub(crate) struct Parked {
     pub request_id: u64,
     /// A write or a configuration change.
     pub entry_type: EntryType,
@@ -48,29 +48,37 @@ pub struct Parked {
 
 impl Proposals {
     /// Removes the client that is waiting for this entry, stops its timer and returns it.
-    pub fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ReplyTo> {
+    pub(crate) fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ReplyTo> {
         Some(self.waiting.remove(&request_id)?.waiter.end(cx))
     }
 
-    pub fn remember_login(&mut self, request_id: u64, login: Box<(u64, AuthenticateRequest)>) {
+    pub(crate) fn remember_login(
+        &mut self,
+        request_id: u64,
+        login: Box<(u64, AuthenticateRequest)>,
+    ) {
         if let Some(proposal) = self.waiting.get_mut(&request_id) {
             proposal.login = Some(login);
         }
     }
 
     /// Returns a login whose password has to be checked again, because the auth store is no longer at the same revision.
-    pub fn stale_login(&self, request_id: u64, revision: u64) -> Option<AuthenticateRequest> {
+    pub(crate) fn stale_login(
+        &self,
+        request_id: u64,
+        revision: u64,
+    ) -> Option<AuthenticateRequest> {
         let (checked, login) = self.waiting.get(&request_id)?.login.as_deref()?;
         (*checked != revision).then(|| login.clone())
     }
 
     /// Keeps an entry until there's a leader.
-    pub fn park(&mut self, entry: Parked) {
+    pub(crate) fn park(&mut self, entry: Parked) {
         self.parked.push(entry);
     }
 
     /// Drops an entry that is waiting for a leader. Returns false if there's no such entry.
-    pub fn unpark(&mut self, request_id: u64) -> bool {
+    pub(crate) fn unpark(&mut self, request_id: u64) -> bool {
         self.parked.extract_if(.., |parked| parked.request_id == request_id).count() > 0
     }
 }
@@ -82,7 +90,7 @@ impl EtcdServer {
     }
 
     /// Returns the writes that are waiting for a leader.
-    pub fn parked(&self) -> &[Parked] {
+    pub(crate) fn parked(&self) -> &[Parked] {
         &self.proposals.parked
     }
 

@@ -74,7 +74,7 @@ impl Reads {
     }
 
     /// Returns the index that must be applied before the next round begins.
-    pub fn applying(&self) -> Option<Index> {
+    pub(crate) fn applying(&self) -> Option<Index> {
         self.applying
     }
 
@@ -259,4 +259,4 @@ fn ignore_expired(cx: &mut Cx<'_>, node: &RawNode, expired: &[LeaseId], error: O
 /// etcd `applyTimeout`.
 const APPLY_TIMEOUT: Time = Time::from_ms(1000);
 /// etcd `readIndexRetryTime`.
-pub const READ_INDEX_RETRY: Time = Time::from_ms(500);
+pub(crate) const READ_INDEX_RETRY: Time = Time::from_ms(500);

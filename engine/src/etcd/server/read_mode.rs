@@ -35,13 +35,13 @@ impl ReadMode {
     }
 
     /// Returns the mode with this name.
-    pub fn named(name: &str) -> Option<ReadMode> {
+    pub(crate) fn named(name: &str) -> Option<ReadMode> {
         ReadMode::ALL.into_iter().find(|mode| mode.name() == name)
     }
 
     /// Returns raft's option for this mode. Lease-based reads aren't safe without CheckQuorum, so in that case raft asks a quorum
     /// anyway. (`sim::act` and `script::scenario` already refuse this combination.)
-    pub fn option(self, check_quorum: bool) -> ReadOnlyOption {
+    pub(crate) fn option(self, check_quorum: bool) -> ReadOnlyOption {
         if self == ReadMode::Lease && check_quorum {
             ReadOnlyOption::LeaseBased
         } else {

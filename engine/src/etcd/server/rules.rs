@@ -72,7 +72,7 @@ rules! {
 
 impl Rules {
     /// Switches one rule on or off.
-    pub fn set(&mut self, rule: Rule, on: bool) {
+    pub(crate) fn set(&mut self, rule: Rule, on: bool) {
         *self.switch(rule) = on;
     }
 
@@ -89,7 +89,7 @@ impl Rules {
     }
 
     /// Returns those of raft's rules that have no flag in etcd.
-    pub fn of_raft(&self, release: &Release) -> raft::Rules {
+    pub(crate) fn of_raft(&self, release: &Release) -> raft::Rules {
         raft::Rules {
             vote_lease: self.vote_lease,
             commit_current_term_only: self.commit_current_term,

@@ -22,12 +22,12 @@ pub(super) enum Stopping {
 
 impl EtcdServer {
     /// Returns true once the process has been asked to stop.
-    pub fn is_stopping(&self) -> bool {
+    pub(crate) fn is_stopping(&self) -> bool {
         self.stopping.is_some()
     }
 
     /// Returns true if the process has nothing left to do but exit.
-    pub fn has_stopped(&self) -> bool {
+    pub(crate) fn has_stopped(&self) -> bool {
         self.stopping == Some(Stopping::Closing)
             && !self.is_writing()
             && self.commits.current().is_none()

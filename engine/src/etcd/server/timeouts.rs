@@ -39,7 +39,7 @@ pub(crate) enum GiveUp {
 
 impl GiveUp {
     /// Returns true if this is the waiter that gives up.
-    pub fn is_for(self, waiter: &Waiter) -> bool {
+    pub(crate) fn is_for(self, waiter: &Waiter) -> bool {
         match self {
             GiveUp::TimedOut(timer) => waiter.timer == timer,
             GiveUp::Cancelled(caller, request) => waiter.reply_to.is(caller, request),
@@ -47,7 +47,7 @@ impl GiveUp {
     }
 
     /// Ends the wait. The caller gets the error if it's still there.
-    pub fn end(self, cx: &mut Cx<'_>, waiter: Waiter, error: RpcError) {
+    pub(crate) fn end(self, cx: &mut Cx<'_>, waiter: Waiter, error: RpcError) {
         match self {
             GiveUp::TimedOut(_) => cx.answer(waiter.reply_to, Err(error)),
             GiveUp::Cancelled(..) => _ = waiter.end(cx),

@@ -17,12 +17,12 @@ use std::collections::BTreeMap;
 
 impl EtcdServer {
     /// `--quota-backend-bytes`
-    pub fn quota(&self) -> Quota {
+    pub(crate) fn quota(&self) -> Quota {
         self.applied.quota
     }
 
     /// Returns the release of etcd that this process runs.
-    pub fn release(&self) -> &'static Release {
+    pub(crate) fn release(&self) -> &'static Release {
         self.release
     }
 
@@ -125,7 +125,7 @@ impl EtcdServer {
     }
 
     /// Returns the requests that are waiting for another member's answer, by request ID.
-    pub fn forwards(&self) -> &BTreeMap<u64, Forwarded> {
+    pub(crate) fn forwards(&self) -> &BTreeMap<u64, Forwarded> {
         self.forwards.all()
     }
 
@@ -165,7 +165,7 @@ impl EtcdServer {
     }
 
     /// Returns true while an fsync is under way.
-    pub fn is_writing(&self) -> bool {
+    pub(crate) fn is_writing(&self) -> bool {
         self.in_fsync.is_some()
             || self.snapshots.saving.is_some()
             || self.snapshots.transfers.is_receiving()

@@ -404,7 +404,7 @@ fn key_before(store: &Store, event: &Event) -> Option<KeyValue> {
 
 impl WatchResponse {
     /// Returns the approximate size of the response in bytes.
-    pub fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         let kv = |kv: &KeyValue| kv.key.len() + kv.value.len() + FIELDS_BYTES;
         let event = |event: &Event| kv(&event.kv) + event.prev_kv.as_ref().map_or(0, kv);
         FIELDS_BYTES + self.events.iter().map(event).sum::<usize>()

@@ -39,7 +39,7 @@ pub fn parse_name(name: &str) -> Option<(Term, Index)> {
 }
 
 /// Returns the index in the name of a database that came with a snapshot.
-pub fn parse_db_name(name: &str) -> Option<Index> {
+pub(crate) fn parse_db_name(name: &str) -> Option<Index> {
     parse_padded_hex(name.strip_suffix(".snap.db")?)
 }
 
@@ -63,7 +63,7 @@ pub fn decode(bytes: &[u8]) -> Result<Snapshot, Error> {
 ///
 /// # Errors
 /// The same as for [`decode`], together with the offset at which the damaged part starts.
-pub fn locate(bytes: &[u8]) -> Result<Snapshot, (u64, Error)> {
+pub(crate) fn locate(bytes: &[u8]) -> Result<Snapshot, (u64, Error)> {
     let (mut crc, mut data, mut data_at): (u32, &[u8], u64) = (0, &[], 0);
     for (at, _, field) in Fields::located(bytes) {
         let damaged = |error| (at, Error::Wire(error));

@@ -10,10 +10,11 @@
 //! the process crashes before it writes the record, the file is left over, which does no harm. A file that
 //! can't be read gets the suffix `.broken`, and the next older one is used.
 
-pub mod error;
-pub mod file;
-pub mod newest;
+pub(crate) mod error;
+pub(crate) mod file;
+pub(crate) mod newest;
 
 pub use error::Error;
-pub use file::{DB, DIR, db_name, decode, encode, locate, name, parse_db_name, parse_name};
+pub use file::{DB, DIR, db_name, decode, encode, name, parse_name};
+pub(crate) use file::{locate, parse_db_name};
 pub use newest::{Newest, load_newest_available};

@@ -79,7 +79,7 @@ pub struct OpenError {
 
 impl WalError {
     /// Returns true if cutting off the log's end may help (`io.ErrUnexpectedEOF` in etcd).
-    pub fn is_unexpected_eof(&self) -> bool {
+    pub(crate) fn is_unexpected_eof(&self) -> bool {
         matches!(
             self,
             WalError::UnexpectedEof

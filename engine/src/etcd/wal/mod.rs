@@ -34,15 +34,16 @@ pub mod open;
 pub mod record;
 mod rewrite;
 pub mod segment;
-pub mod trace;
-pub mod writer;
+pub(crate) mod trace;
+pub(crate) mod writer;
 
 pub use error::{OpenError, ReadStage, WalError};
 pub use inspect::{FieldSpan, Position, RecordView, Records, inspect};
 pub use open::{ReadAll, Repair, discover, open};
 pub use record::{Decoded, Metadata, Record, RecordType, Snapshot};
-pub use rewrite::rewrite;
-pub use segment::{DIR, Decoder, Segment, written};
+pub(crate) use rewrite::rewrite;
+pub use segment::{DIR, Segment};
+pub(crate) use segment::{Decoder, written};
 pub use trace::{SLOW_SYNC, Trace};
 pub use writer::{Held, Wal};
 

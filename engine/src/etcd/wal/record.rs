@@ -76,7 +76,7 @@ impl RecordType {
     }
 
     /// Returns the type with this number.
-    pub fn from_number(number: i64) -> RecordType {
+    pub(crate) fn from_number(number: i64) -> RecordType {
         match number {
             1 => RecordType::Metadata,
             2 => RecordType::Entry,
@@ -166,7 +166,7 @@ pub enum Decoded {
 
 impl Decoded {
     /// Decodes the data of a record.
-    pub fn decode(record: &Record) -> Result<Decoded, WireError> {
+    pub(crate) fn decode(record: &Record) -> Result<Decoded, WireError> {
         Ok(match record.kind {
             RecordType::Metadata => Decoded::Metadata(decode(record.data)?),
             RecordType::Entry => Decoded::Entry(decode(record.data)?),

@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 ///
 /// # Errors
 /// Returns the path of the segment that can't be read, and the error.
-pub fn rewrite(
+pub(crate) fn rewrite(
     files: &BTreeMap<String, Vec<u8>>,
     mut change: impl FnMut(&Entry) -> Option<Bytes>,
 ) -> Result<BTreeMap<String, Vec<u8>>, (String, WalError)> {

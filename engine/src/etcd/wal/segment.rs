@@ -52,7 +52,7 @@ pub fn segments(files: &BTreeMap<String, Vec<u8>>) -> (Vec<Segment<'_>>, Vec<&st
 /// Returns how many bytes of a segment were written, up to the end of its last record. The reserved zeros
 /// behind that look just like the padding of a record or zeros in a value, so the records have to be followed
 /// one by one.
-pub fn written(bytes: &[u8]) -> usize {
+pub(crate) fn written(bytes: &[u8]) -> usize {
     let mut at = 0;
     while let Some(length) = bytes.get(at..).and_then(|rest| rest.first_chunk::<8>()) {
         let (record, padding) = frame_size(u64::from_le_bytes(*length));
@@ -77,7 +77,7 @@ pub(super) fn written_after(bytes: &[u8], offset: u64) -> u64 {
 
 /// Reads records one after another, across all segments.
 #[derive(Clone, Debug)]
-pub struct Decoder<'a> {
+pub(crate) struct Decoder<'a> {
     segments: &'a [Segment<'a>],
     at: u64,
     crc: u32,
@@ -85,7 +85,7 @@ pub struct Decoder<'a> {
 
 impl<'a> Decoder<'a> {
     /// Starts at the beginning of the first segment.
-    pub fn new(segments: &'a [Segment<'a>]) -> Decoder<'a> {
+    pub(crate) fn new(segments: &'a [Segment<'a>]) -> Decoder<'a> {
         Decoder { segments, at: 0, crc: 0 }
     }
 
@@ -95,18 +95,18 @@ impl<'a> Decoder<'a> {
     }
 
     /// Returns the value of the checksum chain after the last record.
-    pub fn crc(&self) -> u32 {
+    pub(crate) fn crc(&self) -> u32 {
         self.crc
     }
 
     /// Returns the offset at which the last valid record ends in its segment.
-    pub fn offset(&self) -> u64 {
+    pub(crate) fn offset(&self) -> u64 {
         self.at
     }
 
     /// Continues with the value of a checksum record if it matches the chain. A chain that is still 0 matches
     /// every value, because it has only just started.
-    pub fn set_crc(&mut self, crc: u32) -> Result<(), WalError> {
+    pub(crate) fn set_crc(&mut self, crc: u32) -> Result<(), WalError> {
         if self.crc != 0 && self.crc != crc {
             // This segment doesn't continue the one before it, although each may be intact by
             // itself.
@@ -118,7 +118,7 @@ impl<'a> Decoder<'a> {
 
     /// Returns the next record, or `None` at the end of the log. If there are zeros instead of a length, the
     /// segment ends there, because the rest of the file is only reserved.
-    pub fn next_record(&mut self) -> Result<Option<Record<'a>>, WalError> {
+    pub(crate) fn next_record(&mut self) -> Result<Option<Record<'a>>, WalError> {
         loop {
             let Some(segment) = self.segments.first() else { return Ok(None) };
             let rest = &segment.bytes[self.at as usize..];

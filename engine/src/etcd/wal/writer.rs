@@ -82,7 +82,7 @@ impl Wal {
 
     /// Reserves the file for the next segment, so that the disk has room when the segment is needed
     /// (`file_pipeline.go`, `alloc`). From now on, a segment is full when it reaches `segment_bytes`.
-    pub fn prepare(&mut self, segment_bytes: u64, ops: &mut Vec<DiskOp>) {
+    pub(crate) fn prepare(&mut self, segment_bytes: u64, ops: &mut Vec<DiskOp>) {
         self.segment_bytes = segment_bytes;
         let path = format!("{DIR}{}.tmp", self.prepared % 2);
         ops.push(DiskOp::Remove { path: path.clone() });
@@ -146,7 +146,7 @@ impl Wal {
     }
 
     /// Writes the position of a snapshot. The snapshot's file must already be safely on disk.
-    pub fn save_snapshot<T: From<Trace>>(
+    pub(crate) fn save_snapshot<T: From<Trace>>(
         &mut self,
         snapshot: &Snapshot,
         ops: &mut Vec<DiskOp>,
@@ -165,14 +165,14 @@ impl Wal {
     /// Unlocks the segments that are no longer needed after a snapshot of all entries up to `index`. A
     /// process that starts from this snapshot needs the last segment that begins below `index`, and the
     /// segments after it (etcd `ReleaseLockTo`).
-    pub fn release_to(&mut self, index: Index) {
+    pub(crate) fn release_to(&mut self, index: Index) {
         let needed = self.segments.iter().rposition(|segment| segment.index < index);
         self.segments[..needed.unwrap_or(0)].iter_mut().for_each(|old| old.locked = false);
     }
 
     /// Removes the oldest segments from the log and returns their paths. Stops when only `keep` segments are
     /// left, or at the first locked one.
-    pub fn purge(&mut self, keep: usize) -> Vec<String> {
+    pub(crate) fn purge(&mut self, keep: usize) -> Vec<String> {
         let more = self.segments.len().saturating_sub(keep);
         // A locked segment has entries that no snapshot covers, so a restart needs it.
         let held = self.segments.iter().position(|segment| segment.locked);
@@ -181,7 +181,7 @@ impl Wal {
     }
 
     /// Reports how long a sync took. If that was too long, there's a trace (etcd `wal.go`, `sync`).
-    pub fn synced<T: From<Trace>>(&self, took: Time, traces: &mut Sink<T>) {
+    pub(crate) fn synced<T: From<Trace>>(&self, took: Time, traces: &mut Sink<T>) {
         if took > SLOW_SYNC {
             traces.push(|| Trace::SlowSync { took });
         }

@@ -80,7 +80,7 @@ impl Line {
     }
 
     /// Returns the value of a field, or an empty text.
-    pub fn field(&self, name: &str) -> &str {
+    pub(crate) fn field(&self, name: &str) -> &str {
         field(&self.fields, name).map_or("", Value::inner)
     }
 

@@ -10,7 +10,7 @@ pub(super) struct Value<'a> {
 
 impl<'a> Value<'a> {
     /// Reads the value at the start of a text.
-    pub fn at(text: &'a str) -> Value<'a> {
+    pub(crate) fn at(text: &'a str) -> Value<'a> {
         let mut open = Open::default();
         let end = match text.starts_with(['"', '{', '[']) {
             true => text.bytes().position(|byte| !open.after(byte)).map(|at| at + 1),
@@ -20,7 +20,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value without its quotes, but still escaped.
-    pub fn inner(self) -> &'a str {
+    pub(crate) fn inner(self) -> &'a str {
         match self.text.strip_prefix('"') {
             Some(rest) => &rest[..rest.len() - usize::from(self.is_whole)],
             None => self.text.trim_end(),
@@ -38,7 +38,7 @@ pub(super) struct Open {
 
 impl Open {
     /// Returns true if something is still open after this byte.
-    pub fn after(&mut self, byte: u8) -> bool {
+    pub(crate) fn after(&mut self, byte: u8) -> bool {
         match byte {
             _ if self.is_escaped => self.is_escaped = false,
             b'\\' => self.is_escaped = true,

@@ -35,7 +35,7 @@ pub(super) struct Request {
 
 impl Reason {
     /// Returns a message of the entry that explains this reason.
-    pub fn message(self) -> &'static str {
+    pub(crate) fn message(self) -> &'static str {
         match self {
             Reason::LargeRead => "range keys from bolt db",
             Reason::ReadIndex => "agreement among raft nodes",
@@ -84,7 +84,7 @@ impl Reason {
 
 impl Request {
     /// Reads a line. 3.4 and earlier have everything in the message.
-    pub fn read(message: &str, fields: &str) -> Request {
+    pub(crate) fn read(message: &str, fields: &str) -> Request {
         let value = |name: &str| field(fields, name).map_or("", Value::inner);
         let response = [message, value("response"), value("detail")].join(" ");
         let response = response.rsplit_once("response_count:").map_or("", |it| it.1);

@@ -11,7 +11,7 @@ use crate::{
 use std::ops::RangeInclusive;
 
 /// How much later a milestone may come in the other run.
-pub const SLACK: Time = Time::from_ms(300);
+pub(crate) const SLACK: Time = Time::from_ms(300);
 
 /// The decisions that are milestones, in addition to a follower that accepts new entries.
 pub const MILESTONES: [&str; 14] = [
@@ -42,7 +42,7 @@ pub struct Difference {
 }
 
 /// Returns the first difference within a time. Both runs should be recorded for [`SLACK`] longer.
-pub fn first(runs: [&Timeline; 2], within: RangeInclusive<Time>) -> Option<Difference> {
+pub(crate) fn first(runs: [&Timeline; 2], within: RangeInclusive<Time>) -> Option<Difference> {
     let around = within.start().since(SLACK)..=*within.end() + SLACK;
     let both = runs.map(|run| milestones(run, &around));
     let first_of = |side: usize| {
@@ -73,7 +73,7 @@ fn milestones<'a>(run: &'a Timeline, within: &RangeInclusive<Time>) -> Vec<Miles
 }
 
 /// Returns true if a decision is a milestone.
-pub fn is_milestone(trace: &Trace) -> bool {
+pub(crate) fn is_milestone(trace: &Trace) -> bool {
     appended(trace).is_some() || MILESTONES.contains(&trace.what.variant())
 }
 

@@ -55,7 +55,7 @@ pub struct Faults {
 
 impl Faults {
     /// Starts with a world in which nothing has been broken yet.
-    pub fn new(scenario: &Scenario) -> Faults {
+    pub(crate) fn new(scenario: &Scenario) -> Faults {
         Faults {
             found: Vec::new(),
             scenario: scenario.clone(),
@@ -67,7 +67,7 @@ impl Faults {
     }
 
     /// Reads the new actions in the list.
-    pub fn update(&mut self, acts: &[Act]) {
+    pub(crate) fn update(&mut self, acts: &[Act]) {
         for act in &acts[self.acts_read.min(acts.len())..] {
             self.read_act(act);
         }
@@ -75,7 +75,7 @@ impl Faults {
     }
 
     /// Forgets everything. All actions are then read again, which is cheap because there are few.
-    pub fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         *self = Faults::new(&self.scenario);
     }
 

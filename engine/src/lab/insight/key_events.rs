@@ -112,7 +112,7 @@ pub(crate) struct KeyObserver {
 }
 
 impl KeyObserver {
-    pub fn new(world: &World) -> KeyObserver {
+    pub(crate) fn new(world: &World) -> KeyObserver {
         let foremost = world.servers().map(EtcdServer::store).max_by_key(|it| it.revision());
         let keys = foremost.into_iter().flat_map(|store| store.key_indices());
         let history =
@@ -135,7 +135,7 @@ impl KeyObserver {
     }
 
     /// Looks at the world before a moment.
-    pub fn before(world: &World, moment: &Moment) -> BeforeMoment {
+    pub(crate) fn before(world: &World, moment: &Moment) -> BeforeMoment {
         let mut dropped = Vec::new();
         for trace in &moment.traces {
             if let Some(&raft::Trace::Log(Log::ConflictFound { index, .. })) = trace.raft()
@@ -168,7 +168,12 @@ impl KeyObserver {
     }
 
     /// Looks at the world after that moment, and returns what has happened in it.
-    pub fn after(&mut self, world: &World, moment: &Moment, before: BeforeMoment) -> Vec<KeyEvent> {
+    pub(crate) fn after(
+        &mut self,
+        world: &World,
+        moment: &Moment,
+        before: BeforeMoment,
+    ) -> Vec<KeyEvent> {
         let mut found = before.dropped;
         found.extend(self.appended(world, moment));
         found.extend(self.lost(world));

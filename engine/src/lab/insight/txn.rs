@@ -14,7 +14,7 @@ use crate::{
 
 /// The branch that a transaction took.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum TxnBranch {
+pub(crate) enum TxnBranch {
     /// It did its "then" after this many comparisons.
     Then { compares: u64 },
     /// It did its "else" because a comparison didn't hold: what was compared, and what was found.
@@ -22,7 +22,7 @@ pub enum TxnBranch {
 }
 
 /// Returns the branches of the last transaction in these moments, followed by those of its nested transactions.
-pub fn last(moments: &[Moment]) -> Vec<TxnBranch> {
+pub(crate) fn last(moments: &[Moment]) -> Vec<TxnBranch> {
     let ways = |moment: &Moment| -> Vec<TxnBranch> {
         moment.traces.iter().filter_map(|trace| way(trace.server()?)).collect()
     };

@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// The most positions of a knob.
-pub const POSITIONS_MAX: usize = 16;
+pub(crate) const POSITIONS_MAX: usize = 16;
 /// It stands for a position's value in the label, the commands, the clauses and the sentences.
 const PLACEHOLDER: &str = "{}";
 /// The most bytes that a value adds to a line.

@@ -77,9 +77,9 @@ use crate::{
 /// The longest text that can be read, in bytes.
 pub const BYTES_MAX: usize = 256 << 10;
 /// The most steps.
-pub const STEPS_MAX: usize = 200;
+pub(crate) const STEPS_MAX: usize = 200;
 /// The most answers of a question, and the most marks of a goal.
-pub const ITEMS_MAX: usize = 12;
+pub(crate) const ITEMS_MAX: usize = 12;
 
 /// What is wrong with the text of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -115,16 +115,16 @@ pub enum LinkAction {
 
 impl LinkAction {
     /// All actions.
-    pub const ALL: [LinkAction; 4] =
+    pub(crate) const ALL: [LinkAction; 4] =
         [LinkAction::Cut, LinkAction::Mend, LinkAction::Hold, LinkAction::Release];
 
     /// Returns the action's name.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["cut", "mend", "hold", "release"][self as usize]
     }
 
     /// Returns the action for one direction.
-    pub fn action(self, from: Peer, to: Peer) -> Action {
+    pub(crate) fn action(self, from: Peer, to: Peer) -> Action {
         match self {
             LinkAction::Cut => Action::Cut { from, to },
             LinkAction::Mend => Action::Mend { from, to },
@@ -151,11 +151,11 @@ pub enum Goal {
 
 impl Goal {
     /// The goals that aren't decisions, with their names.
-    pub const NAMED: [(&'static str, Goal); 3] =
+    pub(crate) const NAMED: [(&'static str, Goal); 3] =
         [("leader", Goal::Leader), ("idle", Goal::Idle), ("commit", Goal::Commit)];
 
     /// How long `run until` waits by default.
-    pub const LIMIT: Time = Time::from_ms(60_000);
+    pub(crate) const LIMIT: Time = Time::from_ms(60_000);
 }
 
 /// The client behind the terminal.

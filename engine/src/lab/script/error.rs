@@ -37,18 +37,18 @@ impl ParseError {
     }
 
     /// Sets the exit code.
-    pub fn code(self, code: u8) -> ParseError {
+    pub(crate) fn code(self, code: u8) -> ParseError {
         ParseError { code, ..self }
     }
 
     /// Sets the exit code, and what etcdctl or bash would print.
-    pub fn written(self, code: u8, written: Vec<(Stream, String)>) -> ParseError {
+    pub(crate) fn written(self, code: u8, written: Vec<(Stream, String)>) -> ParseError {
         ParseError { code, written, ..self }
     }
 
     /// Adds a member's ID to the error. If a machine's name was typed where etcdctl expects an ID, the remedy becomes
     /// the ID of the member on that machine.
-    pub fn with_member_id(self, world: &World) -> ParseError {
+    pub(crate) fn with_member_id(self, world: &World) -> ParseError {
         let word = self.line.get(self.span.clone()).unwrap_or_default();
         let taken = self.message.contains(&format!("parsing {word:?}"));
         let Some(machine) = node(word).ok().filter(|_| taken) else { return self };

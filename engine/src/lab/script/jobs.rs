@@ -38,7 +38,7 @@ impl Args<'_> {
 
 /// Returns the running commands of all clients or of one, each with its output below. After them come the last loads
 /// that have ended, each with its result.
-pub fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
+pub(crate) fn jobs(timeline: &Timeline, of: Option<ClientId>) -> Text {
     let is_asked_for = |client: ClientId| of.is_none_or(|of| client == of);
     let clients = timeline.world().clients().filter(|client| is_asked_for(client.id));
     let all = clients

@@ -48,7 +48,7 @@ pub enum Who {
 
 impl MemberAction {
     /// All actions with their names.
-    pub const NAMED: [(&'static str, MemberAction); 11] = [
+    pub(crate) const NAMED: [(&'static str, MemberAction); 11] = [
         ("crash", MemberAction::Crash),
         ("shutdown", MemberAction::Shutdown),
         ("wipe", MemberAction::Wipe(ClusterState::Existing)),
@@ -64,19 +64,19 @@ impl MemberAction {
     ];
 
     /// Returns the action with this name.
-    pub fn named(name: &str) -> Option<MemberAction> {
+    pub(crate) fn named(name: &str) -> Option<MemberAction> {
         lookup(&MemberAction::NAMED, name)
     }
 
     /// Returns the action's own name.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         let same =
             |action: &MemberAction| std::mem::discriminant(action) == std::mem::discriminant(&self);
         MemberAction::NAMED.iter().find(|(_, action)| same(action)).map_or("", |(name, _)| name)
     }
 
     /// Returns the action on this member.
-    pub fn action(self, member: MachineId) -> Action {
+    pub(crate) fn action(self, member: MachineId) -> Action {
         match self {
             MemberAction::Crash => Action::Crash { member },
             MemberAction::Shutdown => Action::Shutdown { member },
@@ -104,10 +104,10 @@ impl MemberAction {
 
 impl Who {
     /// The words that can be written in place of a member.
-    pub const NAMED: [(&'static str, Who); 2] = [("leader", Who::Leader), ("all", Who::All)];
+    pub(crate) const NAMED: [(&'static str, Who); 2] = [("leader", Who::Leader), ("all", Who::All)];
 
     /// Returns the value that this word stands for.
-    pub fn named(name: &str) -> Option<Who> {
+    pub(crate) fn named(name: &str) -> Option<Who> {
         lookup(&Who::NAMED, name)
     }
 }
@@ -123,7 +123,7 @@ impl fmt::Display for Who {
 }
 
 /// Returns the command for an action and the word after it.
-pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
+pub(crate) fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
     let who = match (action, client(text)) {
         (MemberAction::Pause, Ok(client)) => {
             return Ok(Command::Act(Action::PauseClient { client }));
@@ -141,7 +141,7 @@ pub fn command(action: MemberAction, text: &str) -> Result<Command, Wrong> {
 }
 
 /// The flags of `wipe`.
-pub const WIPE: &[Flag] = &[flag("state", Takes::OneOf(&ClusterState::NAMES))];
+pub(crate) const WIPE: &[Flag] = &[flag("state", Takes::OneOf(&ClusterState::NAMES))];
 
 fn cluster_state(text: &str) -> Result<ClusterState, Wrong> {
     ClusterState::named(text).ok_or_else(|| {
@@ -265,7 +265,7 @@ impl Args<'_> {
 
 /// Returns the actions that `crash leader` or `restart all` stands for in this world, or an error if there is no such
 /// member.
-pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Action>, Text> {
+pub(crate) fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Action>, Text> {
     let members: Vec<MachineId> = match who {
         Who::Leader => goal::leader(world).or(world.leader()).into_iter().collect(),
         Who::Client(client) => {
@@ -287,7 +287,7 @@ pub fn actions(world: &World, action: MemberAction, who: Who) -> Result<Vec<Acti
 }
 
 /// Returns the action on this member. If a member is started whose machine has run before, that's a restart.
-pub fn again(world: &World, action: MemberAction, member: MachineId) -> Action {
+pub(crate) fn again(world: &World, action: MemberAction, member: MachineId) -> Action {
     let was_there = world.machine(member).is_some_and(|machine| !machine.is_up());
     let is_restart = action == MemberAction::Start && was_there;
     if is_restart { Action::restart(member) } else { action.action(member) }

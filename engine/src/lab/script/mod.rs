@@ -13,16 +13,16 @@
 
 mod breakpoints;
 pub mod clause;
-pub mod command;
+pub(crate) mod command;
 pub mod commands;
 pub mod complete;
-pub mod error;
+pub(crate) mod error;
 pub mod help;
 pub mod hint;
 mod ids;
 pub mod jobs;
 pub mod member_action;
-pub mod output;
+pub(crate) mod output;
 pub mod run;
 mod session;
 pub mod share;

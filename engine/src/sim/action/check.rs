@@ -375,6 +375,6 @@ fn check_clock(per_mille: u32) -> Result<(), ActionError> {
 
 /// The speeds at which a clock may run, in milliseconds per second: from half to double. Real clocks differ by far less, but here
 /// the effect should be visible.
-pub const CLOCK_RATES: std::ops::RangeInclusive<u32> = 500..=2000;
+pub(crate) const CLOCK_RATES: std::ops::RangeInclusive<u32> = 500..=2000;
 /// The longest latency, fsync or delay that an action may set.
 const SPAN_MAX: Time = Time::from_ms(3_600_000);

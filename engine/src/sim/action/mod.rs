@@ -17,7 +17,7 @@
 //!    `web/src/views/pictures/menus/actions.rs`, or for a disk in `web/src/views/page/disks.rs`.
 //!    List it in `docs/commands.md`.
 
-pub mod act;
+pub(crate) mod act;
 pub(crate) mod check;
 pub mod error;
 

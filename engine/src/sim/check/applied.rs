@@ -95,7 +95,7 @@ impl EntryKind {
 
 impl History {
     /// Adds an entry that a member is the first to apply.
-    pub fn push(&mut self, entry: &Entry, first: MachineId, known_in: Term) {
+    pub(crate) fn push(&mut self, entry: &Entry, first: MachineId, known_in: Term) {
         let (term, kind, fingerprint) =
             (entry.term, EntryKind::of(entry), Digest::fingerprint(entry));
         self.entries.push(Committed { term, fingerprint, kind, first, known_in });
@@ -106,22 +106,22 @@ impl History {
 
 impl Histories {
     /// The position of an entry in a history. Earlier entries get the position of the first one.
-    pub fn place(&self, index: Index) -> usize {
+    pub(crate) fn place(&self, index: Index) -> usize {
         index.saturating_sub(self.before + 1) as usize
     }
 
     /// The history of a machine's cluster.
-    pub fn of(&self, id: MachineId) -> &History {
+    pub(crate) fn of(&self, id: MachineId) -> &History {
         self.get(self.forked.get(&id).copied())
     }
 
-    pub fn of_mut(&mut self, id: MachineId) -> &mut History {
+    pub(crate) fn of_mut(&mut self, id: MachineId) -> &mut History {
         let fork = self.forked.get(&id).and_then(|forced_at| self.forks.get_mut(forced_at));
         fork.map_or(&mut self.first, |fork| &mut fork.history)
     }
 
     /// The history that has got furthest.
-    pub fn longest(&self) -> &History {
+    pub(crate) fn longest(&self) -> &History {
         let forks = self.forks.values().map(|fork| &fork.history);
         forks.fold(&self.first, |a, b| if b.entries.len() > a.entries.len() { b } else { a })
     }
@@ -131,7 +131,12 @@ impl Histories {
     }
 
     /// Notes the cluster of a machine. A forced start that hasn't been seen yet begins a fork.
-    pub fn assign(&mut self, id: MachineId, server: &EtcdServer, forced_at: Option<MomentId>) {
+    pub(crate) fn assign(
+        &mut self,
+        id: MachineId,
+        server: &EtcdServer,
+        forced_at: Option<MomentId>,
+    ) {
         let Some(forced_at) = forced_at else {
             self.forked.remove(&id);
             return;
@@ -161,7 +166,7 @@ impl Histories {
 
     /// Reports the first entry in which a fork differs from its parent. `server` is the member
     /// that has just applied entries.
-    pub fn compare_forks(&mut self, server: &EtcdServer, found: &mut Found) {
+    pub(crate) fn compare_forks(&mut self, server: &EtcdServer, found: &mut Found) {
         let forks: Vec<MomentId> = self.forks.keys().copied().collect();
         for forced_at in forks {
             let common =

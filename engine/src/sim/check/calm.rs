@@ -40,7 +40,7 @@ use std::collections::BTreeMap;
 
 /// What was seen of leaders and their followers.
 #[derive(Clone, Debug, Default)]
-pub struct Calm {
+pub(crate) struct Calm {
     /// The incarnation, term and role of each running process when it was last looked at.
     seen: SmallMap<MachineId, (u32, Term, Role)>,
     leads: SmallMap<MachineId, Lead>,
@@ -92,7 +92,7 @@ struct Uncalled {
 
 /// A member after a moment, and the world around it.
 #[derive(Clone, Copy)]
-pub struct MemberView<'a> {
+pub(crate) struct MemberView<'a> {
     pub world: &'a World,
     pub machine: &'a Machine,
     /// The configuration in force.
@@ -102,7 +102,7 @@ pub struct MemberView<'a> {
 
 impl Calm {
     /// Looks at one member.
-    pub fn observe(&mut self, at: &MemberView, found: &mut Found) {
+    pub(crate) fn observe(&mut self, at: &MemberView, found: &mut Found) {
         let (machine, id) = (at.machine, at.machine.id);
         if !machine.keeps_time() {
             self.follows.remove(&id);
@@ -132,7 +132,7 @@ impl Calm {
     }
 
     /// Looks at all leaders again after time has passed. No member has changed.
-    pub fn time_passes(
+    pub(crate) fn time_passes(
         &mut self,
         world: &World,
         group: &Group,

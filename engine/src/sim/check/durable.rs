@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 
 /// What disks keep and what clients were told.
 #[derive(Clone, Debug, Default)]
-pub struct Durable {
+pub(crate) struct Durable {
     disks: SmallMap<MachineId, Kept>,
     /// The last outcome of each client that was looked at.
     last_outcomes: BTreeMap<ClientId, RequestId>,
@@ -38,7 +38,7 @@ pub struct Durable {
 
 impl Durable {
     /// Reads what's new on one disk.
-    pub fn observe_disk(&mut self, world: &World, id: MachineId, forgotten: &mut Forgotten) {
+    pub(crate) fn observe_disk(&mut self, world: &World, id: MachineId, forgotten: &mut Forgotten) {
         let Some(machine) = world.machine(id) else { return };
         let kept = self.disks.get_or_default(id);
         if kept.forgot != machine.forgot {
@@ -48,7 +48,7 @@ impl Durable {
     }
 
     /// Looks at what clients were told, and checks whether the disks still keep it.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         world: &World,
         logs: &Logs,

@@ -14,7 +14,7 @@ use crate::{
 
 /// The disks that were lost.
 #[derive(Clone, Debug, Default)]
-pub struct Forgotten {
+pub(crate) struct Forgotten {
     lost: Vec<Lost>,
     broken: Vec<Broken>,
 }
@@ -46,14 +46,14 @@ struct Broken {
 
 impl Forgotten {
     /// Notes that a machine has lost its disk.
-    pub fn lose(&mut self, machine: &Machine, kept: Kept) {
+    pub(crate) fn lose(&mut self, machine: &Machine, kept: Kept) {
         if let Some(moment) = machine.forgot {
             self.lost.push(Lost { moment, kept, now: Actions::default() });
         }
     }
 
     /// Looks at one member.
-    pub fn observe(&mut self, world: &World, server: &EtcdServer, moment: MomentId) {
+    pub(crate) fn observe(&mut self, world: &World, server: &EtcdServer, moment: MomentId) {
         let raft = &server.raft().raft;
         let now = Actions { term: raft.term, vote: raft.vote, lead: raft.lead };
         for lost in self.lost.iter_mut().filter(|lost| lost.kept.member == server.id()) {
@@ -88,13 +88,13 @@ impl Forgotten {
     }
 
     /// Finds a member's last lost disk for which `had` is true, and returns when it was wiped.
-    pub fn had(&self, member: NodeId, had: impl Fn(&Kept) -> bool) -> Option<MomentId> {
+    pub(crate) fn had(&self, member: NodeId, had: impl Fn(&Kept) -> bool) -> Option<MomentId> {
         let mut lost = self.lost.iter().rev().filter(|lost| lost.kept.member == member);
         lost.find(|lost| had(&lost.kept)).map(|lost| lost.moment)
     }
 
     /// Lists the broken promises that led to a leader, as the end of a proof.
-    pub fn mattered(&self, logs: &Logs) -> Vec<Text> {
+    pub(crate) fn mattered(&self, logs: &Logs) -> Vec<Text> {
         let led_to_leader = |broken: &&Broken| {
             (broken.terms.0..=broken.terms.1).any(|term| match broken.leader {
                 Some(id) => logs.led(term, id),

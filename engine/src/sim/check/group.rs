@@ -17,7 +17,7 @@ use crate::{
 
 /// The configuration in force.
 #[derive(Clone, Debug, Default)]
-pub struct Group {
+pub(crate) struct Group {
     /// The index that the member had applied when the configuration was read from it.
     applied: Option<Index>,
     config: GroupConfig,
@@ -26,7 +26,7 @@ pub struct Group {
 
 impl Group {
     /// Looks at one process.
-    pub fn observe(&mut self, server: &EtcdServer) {
+    pub(crate) fn observe(&mut self, server: &EtcdServer) {
         if self.applied.is_some_and(|applied| server.applied() <= applied) {
             return;
         }
@@ -39,12 +39,12 @@ impl Group {
     }
 
     /// The voters; empty before any member has started.
-    pub fn voters(&self) -> &Joint {
+    pub(crate) fn voters(&self) -> &Joint {
         &self.config.voters
     }
 
     /// Voters and learners, ascending.
-    pub fn members(&self) -> Vec<NodeId> {
+    pub(crate) fn members(&self) -> Vec<NodeId> {
         let voters = self.config.voters.ids();
         let learners = self.config.learners.ids();
         let all: Majority = voters.ids().iter().chain(learners).copied().collect();
@@ -52,19 +52,19 @@ impl Group {
     }
 
     /// How often the configuration has changed.
-    pub fn changes(&self) -> u64 {
+    pub(crate) fn changes(&self) -> u64 {
         self.changes
     }
 }
 
 /// Returns true if the members for which `is_in` is true are a quorum of `voters`. Without voters there's no quorum.
-pub fn is_quorum(voters: &Joint, is_in: impl Fn(NodeId) -> bool) -> bool {
+pub(crate) fn is_quorum(voters: &Joint, is_in: impl Fn(NodeId) -> bool) -> bool {
     let known = !voters.incoming.is_empty();
     known && voters.vote_result(|id| Some(is_in(id))) == VoteResult::Won
 }
 
 /// `n1, n2`
-pub fn names(world: &World, ids: impl IntoIterator<Item = NodeId>) -> Text {
+pub(crate) fn names(world: &World, ids: impl IntoIterator<Item = NodeId>) -> Text {
     let names: Vec<String> = ids.into_iter().map(|id| world.name(id).to_string()).collect();
     if names.is_empty() { text!("no member") } else { names.join(", ").into() }
 }

@@ -15,7 +15,7 @@ use crate::{
 
 /// The entries on one disk, as far as they're synced.
 #[derive(Clone, Debug, Default)]
-pub struct Kept {
+pub(crate) struct Kept {
     incarnation: u32,
     /// When this machine lost another disk, before this one.
     pub forgot: Option<MomentId>,
@@ -37,7 +37,7 @@ pub struct Kept {
 
 impl Kept {
     /// Returns true if this disk has the entry, or a snapshot in its place.
-    pub fn holds(&self, index: Index, term: Term, logs: &Logs) -> bool {
+    pub(crate) fn holds(&self, index: Index, term: Term, logs: &Logs) -> bool {
         match self.term(index) {
             Some(kept) => kept == term,
             None => {
@@ -48,7 +48,7 @@ impl Kept {
     }
 
     /// What this disk has in place of an entry.
-    pub fn instead(&self, index: Index) -> Text {
+    pub(crate) fn instead(&self, index: Index) -> Text {
         match self.term(index) {
             Some(term) => text!("has an entry of term {} there", term),
             None => text!("ends at entry {}", self.last()),
@@ -64,7 +64,7 @@ impl Kept {
     }
 
     /// The last entry, or the snapshot that stands for it.
-    pub fn last_id(&self) -> EntryId {
+    pub(crate) fn last_id(&self) -> EntryId {
         let index = self.last();
         let term = self.terms.last().copied().unwrap_or(self.snapshot.1);
         EntryId { term, index }
@@ -84,7 +84,7 @@ impl Kept {
         self.terms.truncate(0);
     }
 
-    pub fn follow(&mut self, machine: &Machine) {
+    pub(crate) fn follow(&mut self, machine: &Machine) {
         let disk = &machine.disk;
         let (incarnation, forgot) = (machine.incarnation, machine.forgot);
         if (self.incarnation, self.forgot) != (incarnation, forgot)

@@ -19,7 +19,7 @@ use std::{
 
 /// What leaders have promised.
 #[derive(Clone, Debug, Default)]
-pub struct Leases {
+pub(crate) struct Leases {
     /// Until when each lease lives, and by which machine's clock.
     until: BTreeMap<LeaseId, (Time, MachineId)>,
     /// The term of the newest promise.
@@ -48,7 +48,7 @@ struct Leader {
 
 impl Leases {
     /// Looks at one member.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         world: &World,
         machine: &Machine,

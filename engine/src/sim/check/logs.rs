@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// What was seen of all logs so far.
 #[derive(Clone, Debug, Default)]
-pub struct Logs {
+pub(crate) struct Logs {
     /// The leader of each term.
     leaders: BTreeMap<Term, (NodeId, MachineId)>,
     /// Members that led a term that already had a leader.
@@ -51,7 +51,7 @@ impl Logs {
     }
 
     /// Looks at one member.
-    pub fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
+    pub(crate) fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
         let id = machine.id;
         if self.members.is_empty() && self.applied.longest().entries.is_empty() {
             self.applied.before = server.raft().raft.raft_log.first_index() - 1;
@@ -214,7 +214,7 @@ impl Logs {
     }
 
     /// Forgets the log of a machine whose disk is empty.
-    pub fn forget(&mut self, id: MachineId) {
+    pub(crate) fn forget(&mut self, id: MachineId) {
         self.members.remove(&id);
     }
 
@@ -246,7 +246,7 @@ impl Logs {
     }
 
     /// The term of the entry that was applied at `index`.
-    pub fn committed_term(&self, index: Index) -> Option<Term> {
+    pub(crate) fn committed_term(&self, index: Index) -> Option<Term> {
         let history = &self.applied.longest().entries;
         let entry =
             (index > self.applied.before).then(|| history.get(self.applied.place(index)))?;
@@ -254,22 +254,22 @@ impl Logs {
     }
 
     /// The leader of a term; the first one if there were two.
-    pub fn leader_of(&self, term: Term) -> Option<NodeId> {
+    pub(crate) fn leader_of(&self, term: Term) -> Option<NodeId> {
         self.leaders.get(&term).map(|(id, _)| *id)
     }
 
     /// Returns true if `id` led `term`.
-    pub fn led(&self, term: Term, id: NodeId) -> bool {
+    pub(crate) fn led(&self, term: Term, id: NodeId) -> bool {
         self.leader_of(term) == Some(id) || self.rivals.contains(&(term, id))
     }
 
     /// How many terms have had a leader.
-    pub fn elections(&self) -> u64 {
+    pub(crate) fn elections(&self) -> u64 {
         self.leaders.len() as u64
     }
 
     /// The last index that any member has applied.
-    pub fn committed(&self) -> Index {
+    pub(crate) fn committed(&self) -> Index {
         self.applied.before + self.applied.longest().entries.len() as Index
     }
 }

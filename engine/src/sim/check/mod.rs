@@ -23,18 +23,18 @@
 //! Observers are incremental: they only look at the member where the moment happened.
 
 mod applied;
-pub mod calm;
-pub mod durable;
-pub mod forgotten;
-pub mod group;
+pub(crate) mod calm;
+pub(crate) mod durable;
+pub(crate) mod forgotten;
+pub(crate) mod group;
 mod kept;
-pub mod leases;
-pub mod logs;
-pub mod once;
-pub mod reads;
+pub(crate) mod leases;
+pub(crate) mod logs;
+pub(crate) mod once;
+pub(crate) mod reads;
 pub mod states;
-pub mod watches;
-pub mod work;
+pub(crate) mod watches;
+pub(crate) mod work;
 
 use super::{Event, Moment, MomentId, Peer, Trace, What, World, trace};
 use crate::base::{Index, MachineId, NodeId, Text, Time, ToText};
@@ -157,27 +157,27 @@ impl Checks {
     }
 
     /// How many terms have had a leader.
-    pub fn elections(&self) -> u64 {
+    pub(crate) fn elections(&self) -> u64 {
         self.logs.elections()
     }
 
     /// The last entry that any member has applied.
-    pub fn committed(&self) -> Index {
+    pub(crate) fn committed(&self) -> Index {
         self.logs.committed()
     }
 
     /// The entry that contains a write, if any member has applied it. `write` is the ID that the write's member gave it.
-    pub fn carried_out(&self, write: u64) -> Option<Index> {
+    pub(crate) fn carried_out(&self, write: u64) -> Option<Index> {
         self.once.carried_out(write)
     }
 
     /// How often the configuration in force has changed.
-    pub fn conf_changes(&self) -> u64 {
+    pub(crate) fn conf_changes(&self) -> u64 {
         self.group.changes()
     }
 
     /// The members of the configuration in force, including learners.
-    pub fn members(&self) -> Vec<NodeId> {
+    pub(crate) fn members(&self) -> Vec<NodeId> {
         self.group.members()
     }
 

@@ -23,7 +23,7 @@ use std::collections::BTreeSet;
 
 /// The writes that were applied so far.
 #[derive(Clone, Debug, Default)]
-pub struct Once {
+pub(crate) struct Once {
     /// The entry of each write.
     writes: CowTree<u64, Index>,
     /// The last entry of the history that was looked at.
@@ -45,12 +45,12 @@ struct Store {
 
 impl Once {
     /// The entry that contains a write, if any member has applied it.
-    pub fn carried_out(&self, write: u64) -> Option<Index> {
+    pub(crate) fn carried_out(&self, write: u64) -> Option<Index> {
         self.writes.get(&write).copied()
     }
 
     /// Looks at one member.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         world: &World,
         machine: &Machine,

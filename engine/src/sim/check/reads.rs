@@ -18,7 +18,7 @@ use std::{collections::BTreeMap, ops::Bound, rc::Rc};
 
 /// What clients asked for, and what they were told.
 #[derive(Clone, Debug, Default)]
-pub struct Reads {
+pub(crate) struct Reads {
     /// Behind pointers, so that keyframes share them.
     open: BTreeMap<(ClientId, RequestId), Rc<Open>>,
     /// What clients know about each key.
@@ -66,7 +66,7 @@ struct ReadAnswer {
 
 impl Reads {
     /// Looks at what clients send and receive.
-    pub fn observe(&mut self, world: &World, moment: &Moment, found: &mut Found) {
+    pub(crate) fn observe(&mut self, world: &World, moment: &Moment, found: &mut Found) {
         if let Event::Deliver { to: Peer::Client(client), .. } = moment.event {
             self.end(world, client, moment.at, found);
         }

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 
 /// The states that were seen so far.
 #[derive(Clone, Debug, Default)]
-pub struct States {
+pub(crate) struct States {
     /// By index: the fingerprint, and the machine that had it first.
     seen: BTreeMap<Index, (u64, MachineId)>,
     /// The hash after each compaction, and the machine that had it first, by the span of revisions.
@@ -30,7 +30,7 @@ pub struct States {
 
 impl States {
     /// Looks at a member's state if it was just saved, sent or taken over, or if its index is a multiple of `EVERY`.
-    pub fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
+    pub(crate) fn observe(&mut self, machine: &Machine, server: &EtcdServer, found: &mut Found) {
         let (id, incarnation, index) = (machine.id, machine.incarnation, server.applied());
         self.observe_compactions(id, server, found);
         let is_behind = server.consistent_index() > index;

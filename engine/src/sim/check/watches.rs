@@ -21,7 +21,7 @@ use std::{collections::BTreeMap, ops::Bound};
 
 /// All changes, and how far each watch has come.
 #[derive(Clone, Debug, Default)]
-pub struct Watches {
+pub(crate) struct Watches {
     /// For each revision: the changed keys, and whether they were deleted.
     changes: Changes,
     /// The last revision that was read from the stores.
@@ -59,7 +59,7 @@ struct ObservedWatch {
 
 impl Watches {
     /// Reads the new changes in a member's store, and the start revisions that it has forgotten.
-    pub fn observe_store(&mut self, server: &EtcdServer) {
+    pub(crate) fn observe_store(&mut self, server: &EtcdServer) {
         for (watcher, start) in server.watches().watchable().forgotten_starts() {
             for (_, stream) in server.watches().streams().filter(|(id, _)| *id == watcher.stream) {
                 let watch = (stream.to.caller, stream.to.request, watcher.watch_id);
@@ -88,7 +88,7 @@ impl Watches {
     }
 
     /// Looks at what a client watches and has received. Events from before a forgotten start go to `known`.
-    pub fn observe(
+    pub(crate) fn observe(
         &mut self,
         world: &World,
         client: ClientId,

@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 
 /// What was written under each lock to each key, by revision.
 #[derive(Clone, Debug, Default)]
-pub struct Work {
+pub(crate) struct Work {
     written: BTreeMap<(String, Bytes), BTreeMap<i64, (ClientId, Written)>>,
 }
 
 impl Work {
     /// Looks at what a client has written.
-    pub fn observe(&mut self, world: &World, client: ClientId, found: &mut Found) {
+    pub(crate) fn observe(&mut self, world: &World, client: ClientId, found: &mut Found) {
         let Some(state) = world.client(client) else { return };
         let programs = state.commands().filter_map(|(_, running)| running.program());
         for new in programs.filter_map(Program::written) {

@@ -80,7 +80,7 @@ impl World {
 }
 
 /// Returns the channel of a request if this process never accepted its connection, because an earlier process did.
-pub fn stranger(
+pub(crate) fn stranger(
     world: &World,
     member: MachineId,
     from: Peer,
@@ -100,7 +100,7 @@ fn tcp_call(world: &World, caller: Peer, id: RequestId) -> Option<&Outstanding> 
 }
 
 /// Returns true if a packet begins or ends a call that a real program is waiting for.
-pub fn is_of_tcp_call(world: &World, packet: &Packet) -> bool {
+pub(crate) fn is_of_tcp_call(world: &World, packet: &Packet) -> bool {
     let (Body::Request { id, .. } | Body::Reply { id, .. } | Body::Refused { id, .. }) =
         packet.body
     else {

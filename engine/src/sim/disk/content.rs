@@ -9,7 +9,7 @@ use std::{
 
 /// A file's bytes. A clone shares everything, and later writes copy only the chunks that they change.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Content {
+pub(crate) struct Content {
     full: SharedVec<Rc<Chunk>>,
     tail: Rc<Vec<u8>>,
     /// How many zeros follow: preallocated space that was never written.
@@ -47,22 +47,22 @@ impl Hash for Chunk {
 
 impl Content {
     /// The length in bytes.
-    pub fn len(&self) -> u64 {
+    pub(crate) fn len(&self) -> u64 {
         self.written() + self.hole
     }
 
     /// The length without the preallocated space at the end.
-    pub fn written(&self) -> u64 {
+    pub(crate) fn written(&self) -> u64 {
         self.full.len() as u64 * CHUNK + self.tail.len() as u64
     }
 
     /// Writes at the end.
-    pub fn append(&mut self, data: &Bytes) {
+    pub(crate) fn append(&mut self, data: &Bytes) {
         self.write(self.len(), data);
     }
 
     /// Writes at `offset`. A gap before it reads as zeros. Data that is exactly one chunk, like a database page, isn't copied.
-    pub fn write(&mut self, offset: u64, data: &Bytes) {
+    pub(crate) fn write(&mut self, offset: u64, data: &Bytes) {
         let (len, mut done) = (self.len(), 0);
         if offset > self.written() && !data.is_empty() {
             self.write(self.written(), &vec![0; (offset - self.written()) as usize].into());
@@ -101,7 +101,7 @@ impl Content {
     }
 
     /// Keeps the first `len` bytes, or reserves space up to `len`, which reads as zeros.
-    pub fn truncate(&mut self, len: u64) {
+    pub(crate) fn truncate(&mut self, len: u64) {
         self.hole = len.saturating_sub(self.written());
         if len >= self.written() {
             return;
@@ -116,12 +116,12 @@ impl Content {
     }
 
     /// The fingerprints of the full chunks, in order.
-    pub fn sums(&self) -> impl Iterator<Item = u64> {
+    pub(crate) fn sums(&self) -> impl Iterator<Item = u64> {
         self.full.iter().map(|chunk| chunk.sum())
     }
 
     /// The bytes of `start..end`, as far as they exist.
-    pub fn read(&self, start: u64, end: u64) -> Vec<u8> {
+    pub(crate) fn read(&self, start: u64, end: u64) -> Vec<u8> {
         let end = end.min(self.len());
         let mut out = Vec::with_capacity(end.saturating_sub(start) as usize);
         let (mut at, written) = (start, end.min(self.written()));

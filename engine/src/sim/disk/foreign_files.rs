@@ -28,7 +28,7 @@ pub struct FoundDisk<'a> {
 impl World {
     /// Creates a world whose first machines have these files on their disks. If etcd can't start from them, neither can the
     /// process here, and its machine says why.
-    pub fn from_disks(
+    pub(crate) fn from_disks(
         scenario: &Scenario,
         found: &[FoundDisk<'_>],
         tracing: bool,

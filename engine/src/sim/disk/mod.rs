@@ -56,7 +56,7 @@ struct Extent {
 
 /// How much unsynced data reached the disk anyway.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Torn {
+pub(crate) struct Torn {
     /// The number of changed sectors that reached the disk, between 0 and [`Disk::dirty_sectors`].
     pub sectors: u64,
     /// Seeds the choice of sectors.
@@ -64,7 +64,7 @@ pub struct Torn {
 }
 
 /// The unit in which disks write atomically, in bytes.
-pub const SECTOR: u64 = 512;
+pub(crate) const SECTOR: u64 = 512;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct NameChange {
@@ -96,7 +96,7 @@ impl Disk {
 
     /// Carries out one operation of a process that first waits for `syncs`. If power fails before they've returned, the operation
     /// never happened.
-    pub fn apply_after(&mut self, op: &DiskOp, syncs: &[SyncPoint]) {
+    pub(crate) fn apply_after(&mut self, op: &DiskOp, syncs: &[SyncPoint]) {
         match op {
             DiskOp::Append { path, data } => self.file_mut(path, syncs).current().append(data),
             DiskOp::Write { path, offset, data } => {
@@ -130,7 +130,7 @@ impl Disk {
 
     /// Returns true if the operation needs new space, so that it fails on a full disk. Space that was preallocated for the log is
     /// reserved (`fallocate`). A database is only made longer (`ftruncate`), which leaves a hole behind its pages.
-    pub fn grows(&self, op: &DiskOp) -> bool {
+    pub(crate) fn grows(&self, op: &DiskOp) -> bool {
         let has_hole = |path: &str| path.starts_with(snap::DIR);
         match op {
             DiskOp::Append { data, .. } => !data.is_empty(),
@@ -145,7 +145,7 @@ impl Disk {
     }
 
     /// Starts an `fsync`. Nothing is durable yet. Returns `None` if the file doesn't exist.
-    pub fn begin_sync(&mut self, path: &str) -> Option<SyncPoint> {
+    pub(crate) fn begin_sync(&mut self, path: &str) -> Option<SyncPoint> {
         let id = *self.names.get(path)?;
         let file = self.files.get_mut(&id)?;
         let extent = file.extent();
@@ -155,7 +155,7 @@ impl Disk {
     }
 
     /// Finishes an `fsync`. Everything that was there at `point` is now durable. A point from before a crash does nothing.
-    pub fn finish_sync(&mut self, point: SyncPoint) {
+    pub(crate) fn finish_sync(&mut self, point: SyncPoint) {
         if point.crashes != self.crashes {
             return;
         }
@@ -184,7 +184,7 @@ impl Disk {
     }
 
     /// Simulates a power failure. Everything that isn't durable is lost, except for what `torn` keeps.
-    pub fn crash(&mut self, torn: Option<Torn>) {
+    pub(crate) fn crash(&mut self, torn: Option<Torn>) {
         self.crashes += 1;
         self.names = self.durable_names.clone();
         self.journal.clear();
@@ -217,7 +217,7 @@ impl Disk {
 
     /// Returns true if sectors may reach the disk in any order. A process that creates or renames a file has already synced its
     /// earlier writes, for example a snapshot before the record that names it.
-    pub fn may_tear(&self) -> bool {
+    pub(crate) fn may_tear(&self) -> bool {
         // another file's fsync may have made the snapshot's name durable, but not its bytes
         let is_unsynced =
             |path: &str| path.ends_with(".snap") && self.durable(path) < self.written(path);

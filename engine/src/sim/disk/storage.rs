@@ -25,11 +25,11 @@ pub enum DiskFile {
 
 impl DiskFile {
     /// All of them, with their names.
-    pub const NAMED: [(&'static str, DiskFile); 3] =
+    pub(crate) const NAMED: [(&'static str, DiskFile); 3] =
         [("wal", DiskFile::Wal), ("snap", DiskFile::Snap), ("db", DiskFile::Db)];
 
     /// The path of the file, if it exists.
-    pub fn path(self, disk: &Disk) -> Option<String> {
+    pub(crate) fn path(self, disk: &Disk) -> Option<String> {
         let last =
             |folder, suffix| disk.paths(folder).filter(|path: &&str| path.ends_with(suffix)).last();
         match self {

@@ -12,7 +12,7 @@ use crate::{
 
 impl Nemesis {
     /// Returns the commands that create the users, in order. `ann` may read and write the keys from `a` to `c`.
-    pub fn create_users() -> impl Iterator<Item = Action> {
+    pub(crate) fn create_users() -> impl Iterator<Item = Action> {
         let lines = [
             "user add root:r",
             "user grant-role root root",
@@ -25,7 +25,7 @@ impl Nemesis {
     }
 
     /// Returns the commands that leave a cluster open and with room, in order.
-    pub fn free_cluster(world: &World) -> Vec<Action> {
+    pub(crate) fn free_cluster(world: &World) -> Vec<Action> {
         let revisions = world.servers().map(|server| server.store().revision());
         let compaction = format!("compaction {} --physical", revisions.max().unwrap_or(1));
         // `--cluster` would miss a member whose row has no client URL, as after an upgrade from 3.5.16
@@ -46,7 +46,7 @@ impl Nemesis {
 
     /// Sometimes replaces a member with the next release, as etcd's documentation allows it: all members must have reached the
     /// current release, and the cluster version too. The operator first checks that the new release would start.
-    pub fn upgrade(&mut self, world: &World) -> Option<Action> {
+    pub(crate) fn upgrade(&mut self, world: &World) -> Option<Action> {
         let machines = || world.serving_machines();
         let oldest = machines().map(Machine::release).min()?;
         let is_level = world.cluster()?.version() == Some(oldest.cluster_version);
@@ -71,7 +71,7 @@ impl Nemesis {
     }
 
     /// Returns one action of the operator, or of a user.
-    pub fn administer(&mut self, world: &World) -> Action {
+    pub(crate) fn administer(&mut self, world: &World) -> Action {
         let key = self.pick(&["a", "b", "d", "e"]);
         let is_small = world.scenario().upkeep.quota != Quota::default();
         let line = match self.rng.below(16) {

@@ -80,7 +80,7 @@ impl Nemesis {
     }
 
     /// Returns what an operator would do: give every member a process, on its own disk or on an empty one.
-    pub fn start_missing(world: &World) -> Vec<Action> {
+    pub(crate) fn start_missing(world: &World) -> Vec<Action> {
         // a process that was started too early believes it's the previous member at this address, and waits in vain
         let is_stale = |machine: &&Machine| machine.is_up() && Nemesis::is_replaced(world, machine);
         let stale = world.machines().filter(is_stale);
@@ -127,7 +127,7 @@ impl Nemesis {
     }
 
     /// Sometimes replaces a disk although its member wasn't removed, so that everything the member had promised is lost.
-    pub fn lose_disk(&mut self, world: &World) -> Option<Action> {
+    pub(crate) fn lose_disk(&mut self, world: &World) -> Option<Action> {
         if !self.rng.chance(60) {
             return None;
         }

@@ -23,7 +23,7 @@ pub enum Certificate {
 
 impl Certificate {
     /// All states with their names.
-    pub const NAMED: [(&'static str, Certificate); 4] = [
+    pub(crate) const NAMED: [(&'static str, Certificate); 4] = [
         ("valid", Certificate::Valid),
         ("expired", Certificate::Expired),
         ("wrong-name", Certificate::WrongName),

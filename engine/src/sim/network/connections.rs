@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 
 /// All connections, by their two ends, with the smaller ID first.
 #[derive(Clone, Default, PartialEq, Debug)]
-pub struct Connections {
+pub(crate) struct Connections {
     pairs: SmallMap<(MachineId, MachineId), Connection>,
     /// How many connections are cut. This follows from `pairs`, so it isn't part of the state.
     cut: u32,
@@ -55,7 +55,7 @@ impl Hash for Connections {
 impl Connections {
     /// Updates one pair. `running` means that both processes run, `open` that packets pass both ways. Returns true if this is a
     /// new connection.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         pair: (MachineId, MachineId),
         now: Time,
@@ -81,7 +81,7 @@ impl Connections {
     }
 
     /// Returns the connections that have opened or broken since the last call.
-    pub fn changes(&mut self, now: Time) -> Vec<Change> {
+    pub(crate) fn changes(&mut self, now: Time) -> Vec<Change> {
         if !self.reported.stale && self.cut == 0 {
             return Vec::new();
         }
@@ -100,7 +100,7 @@ impl Connections {
     }
 
     /// Breaks the connections that have been cut for too long. Links and processes haven't changed.
-    pub fn pass(&mut self, now: Time) {
+    pub(crate) fn pass(&mut self, now: Time) {
         if self.cut > 0 {
             self.pairs.retain(|_, connection| connection.stands(now));
             self.count_cuts();
@@ -112,7 +112,7 @@ impl Connections {
     }
 
     /// The peers that `member` is connected to, each with the start of the connection.
-    pub fn connected_to(&self, member: MachineId, now: Time) -> SmallMap<MachineId, Time> {
+    pub(crate) fn connected_to(&self, member: MachineId, now: Time) -> SmallMap<MachineId, Time> {
         let pairs = self.pairs.iter().filter(|(_, connection)| connection.stands(now));
         let of_member = pairs.filter_map(|((a, b), connection)| {
             let other = if *a == member { b } else { a };

@@ -4,7 +4,7 @@ use crate::{base::collections::in_order::InOrder, etcd::server::Request};
 
 /// A member's end of a client's stream.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct Inbox {
+pub(crate) struct Inbox {
     /// The member has ended the stream, so later messages are ignored.
     pub(crate) is_over: bool,
     messages: InOrder<Request>,

@@ -7,7 +7,7 @@
 pub(crate) mod certificate;
 pub(crate) mod connections;
 pub(crate) mod inbox;
-pub mod packet;
+pub(crate) mod packet;
 pub(crate) mod peers;
 pub(crate) mod prober;
 pub(crate) mod transport;
@@ -68,7 +68,7 @@ struct Link {
 
 impl Network {
     /// Creates a network without any cuts.
-    pub fn new(scenario: &Scenario) -> Network {
+    pub(crate) fn new(scenario: &Scenario) -> Network {
         Network {
             seed: scenario.seed,
             is_reseeded: false,
@@ -93,7 +93,7 @@ impl Network {
 
     /// Returns when a packet that's sent now arrives. A reordered packet neither waits for those before it nor delays those after
     /// it.
-    pub fn due(&mut self, from: Peer, to: Peer, now: Time, packet: PacketId) -> Time {
+    pub(crate) fn due(&mut self, from: Peer, to: Peer, now: Time, packet: PacketId) -> Time {
         let (min, max) = self.usual_latency(from, to);
         let own_way = self.chance(from, to, self.reorder_per_mille);
         let slower = self.slower(from) + self.slower(to);
@@ -115,7 +115,7 @@ impl Network {
     }
 
     /// Returns when `bytes` arrive that are sent now on a separate connection between members.
-    pub fn due_apart(&mut self, from: Peer, to: Peer, now: Time, bytes: u64) -> Time {
+    pub(crate) fn due_apart(&mut self, from: Peer, to: Peer, now: Time, bytes: u64) -> Time {
         let (min, max) = self.latency_of(from, to);
         now + Time(self.link(from, to).rng.between(min.us(), max.us())) + snapshot_time(bytes)
     }
@@ -160,7 +160,7 @@ impl Network {
     }
 
     /// Returns true if this packet is lost by chance.
-    pub fn loses(&mut self, from: Peer, to: Peer) -> bool {
+    pub(crate) fn loses(&mut self, from: Peer, to: Peer) -> bool {
         self.chance(from, to, self.loss(from, to))
     }
 
@@ -186,7 +186,7 @@ impl Network {
     }
 
     /// Returns true if this packet arrives twice by chance.
-    pub fn duplicates(&mut self, from: Peer, to: Peer) -> bool {
+    pub(crate) fn duplicates(&mut self, from: Peer, to: Peer) -> bool {
         self.chance(from, to, self.duplicate_per_mille)
     }
 
@@ -216,7 +216,7 @@ impl Network {
 
     /// Returns true if this packet waits at the end of its way. That happens if its link is held, if its receiver is paused, or
     /// if its link is cut and TCP will send it again.
-    pub fn keeps_back(&self, packet: &Packet) -> bool {
+    pub(crate) fn keeps_back(&self, packet: &Packet) -> bool {
         let (from, to) = (packet.from, packet.to);
         let stream = packet.is_of_stream();
         self.is_held(from, to) || self.reads_nothing(to) || stream && self.is_cut(from, to)
@@ -235,7 +235,7 @@ impl Network {
     }
 
     /// The members whose processes are paused.
-    pub fn paused(&self) -> impl Iterator<Item = MachineId> + '_ {
+    pub(crate) fn paused(&self) -> impl Iterator<Item = MachineId> + '_ {
         self.paused.iter().filter_map(|peer| pick!(*peer, Peer::Member(member) => member))
     }
 
@@ -265,7 +265,7 @@ impl Network {
     /// Applies an action to the links. Only this function changes them: the world calls it for its own network, and
     /// `insight::faults` for one in which no packet ever travels. Machines are numbered from 1 to `machines`. Returns the packets
     /// that no longer have to wait, in their order. The caller has to send them on.
-    pub fn act(&mut self, action: &Action, machines: u64) -> Vec<Packet> {
+    pub(crate) fn act(&mut self, action: &Action, machines: u64) -> Vec<Packet> {
         match action {
             Action::Cut { from, to } => _ = self.cut.insert((*from, *to)),
             Action::Mend { from, to } => self.mend(*from, *to),

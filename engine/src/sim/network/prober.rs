@@ -37,7 +37,7 @@ const LOOK_SOON: u32 = 5;
 const LOOK: u32 = 30;
 
 impl Prober {
-    pub fn new(now: Time) -> Prober {
+    pub(crate) fn new(now: Time) -> Prober {
         Prober { next_second: now, peers: SmallMap::new() }
     }
 }

@@ -72,7 +72,7 @@ impl World {
 
     /// Returns true if the members for which `is_there` is true are a quorum of the configuration in force. A joint configuration
     /// needs a quorum of both halves.
-    pub fn is_quorum(&self, is_there: impl Fn(NodeId) -> bool) -> bool {
+    pub(crate) fn is_quorum(&self, is_there: impl Fn(NodeId) -> bool) -> bool {
         let voters = self.configuration().map(|config| &config.voters);
         voters.is_some_and(|voters| voters.vote_result(|id| Some(is_there(id))) == VoteResult::Won)
     }

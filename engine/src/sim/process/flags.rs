@@ -12,18 +12,18 @@ use crate::{
 };
 
 /// Returns the name of a flag, and its value. A flag without a value is a switch that's on.
-pub fn split(flag: &str) -> (&str, &str) {
+pub(crate) fn split(flag: &str) -> (&str, &str) {
     flag.split_once('=').unwrap_or((flag, "true"))
 }
 
 /// Returns true if a flag changes what a process does here. Other flags are only checked.
-pub fn has_effect(name: &str) -> bool {
+pub(crate) fn has_effect(name: &str) -> bool {
     let name = name.trim_start_matches(EXPERIMENTAL);
     EFFECTIVE.contains(&name) || GATES.iter().any(|(_, flag)| *flag == name)
 }
 
 /// Returns the quota that these flags set. Without one, that of the scenario holds.
-pub fn quota(flags: &[String]) -> Option<Quota> {
+pub(crate) fn quota(flags: &[String]) -> Option<Quota> {
     let (_, value) = flags.iter().map(|flag| split(flag)).rfind(|(name, _)| *name == QUOTA)?;
     value.parse().ok().map(Quota)
 }

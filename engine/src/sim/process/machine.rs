@@ -174,7 +174,7 @@ impl Machine {
     }
 
     /// The time between two ticks. It depends on the speed of the machine's clock.
-    pub fn tick_interval(&self) -> Time {
+    pub(crate) fn tick_interval(&self) -> Time {
         self.span(self.config.heartbeat)
     }
 
@@ -223,7 +223,7 @@ impl Machine {
     }
 
     /// The members that have been here, each with its first moment. The last one is the current member.
-    pub fn members(&self) -> &[(MomentId, NodeId)] {
+    pub(crate) fn members(&self) -> &[(MomentId, NodeId)] {
         &self.members
     }
 
@@ -258,7 +258,7 @@ impl Machine {
 }
 
 /// Returns the speed of `member`'s clock after an action.
-pub fn clock_after(member: MachineId, per_mille: u32, action: &Action) -> u32 {
+pub(crate) fn clock_after(member: MachineId, per_mille: u32, action: &Action) -> u32 {
     if let Action::ClockRate { member: of, per_mille } = action
         && *of == member
     {

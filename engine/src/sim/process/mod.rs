@@ -5,6 +5,6 @@ pub(super) mod clusters;
 pub(super) mod configuration;
 pub mod flag_names;
 pub mod flags;
-pub mod machine;
+pub(crate) mod machine;
 pub(crate) mod pause;
 pub(crate) mod replace;

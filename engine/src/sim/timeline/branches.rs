@@ -106,7 +106,7 @@ impl Timeline {
     ///
     /// # Errors
     /// As for [`Timeline::act`].
-    pub fn branch_off(
+    pub(crate) fn branch_off(
         &mut self,
         moment: MomentId,
         at: Time,

@@ -4,19 +4,19 @@ use crate::sim::MomentId;
 
 /// States, by the moment after which they were copied. The first one is the start.
 #[derive(Clone, Debug)]
-pub struct Keyframes<S> {
+pub(crate) struct Keyframes<S> {
     frames: Vec<(MomentId, S)>,
 }
 
 impl<S: Clone> Keyframes<S> {
     /// Creates the keyframes, with `start` as the first one.
-    pub fn new(start: S) -> Keyframes<S> {
+    pub(crate) fn new(start: S) -> Keyframes<S> {
         Keyframes { frames: vec![(0, start)] }
     }
 
     /// Keeps the state if enough moments have passed since the last one that was kept. The more there is that a copy can't share
     /// (`parts`), the more moments that takes, so that copying costs little per moment.
-    pub fn offer(&mut self, id: MomentId, parts: usize, state: &S) {
+    pub(crate) fn offer(&mut self, id: MomentId, parts: usize, state: &S) {
         let last = self.frames.last().map_or(0, |(at, _)| *at);
         if id >= last + SPACING.max(2 * parts as MomentId) {
             self.frames.push((id, state.clone()));
@@ -24,28 +24,28 @@ impl<S: Clone> Keyframes<S> {
     }
 
     /// Keeps the state, unless this or a later moment has one.
-    pub fn keep(&mut self, id: MomentId, state: &S) {
+    pub(crate) fn keep(&mut self, id: MomentId, state: &S) {
         if self.frames.last().is_none_or(|(at, _)| *at < id) {
             self.frames.push((id, state.clone()));
         }
     }
 
     /// The last state at or before a moment.
-    pub fn before(&self, id: MomentId) -> (MomentId, &S) {
+    pub(crate) fn before(&self, id: MomentId) -> (MomentId, &S) {
         let after = self.frames.partition_point(|(at, _)| *at <= id);
         let (at, state) = &self.frames[after.max(1) - 1];
         (*at, state)
     }
 
     /// Removes and returns the states after a moment.
-    pub fn split_off(&mut self, id: MomentId) -> Keyframes<S> {
+    pub(crate) fn split_off(&mut self, id: MomentId) -> Keyframes<S> {
         Keyframes {
             frames: self.frames.split_off(self.frames.partition_point(|(at, _)| *at <= id)),
         }
     }
 
     /// Adds states that come after all of these.
-    pub fn append(&mut self, later: Keyframes<S>) {
+    pub(crate) fn append(&mut self, later: Keyframes<S>) {
         self.frames.extend(later.frames);
     }
 }

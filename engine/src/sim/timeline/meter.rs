@@ -16,7 +16,7 @@ use crate::{
 use std::collections::VecDeque;
 
 /// The time from one sample to the next.
-pub const EVERY: Time = Time::from_ms(200);
+pub(crate) const EVERY: Time = Time::from_ms(200);
 
 /// The measurements of all members after one moment.
 #[derive(Clone, PartialEq, Debug)]
@@ -55,7 +55,7 @@ pub(super) struct Meter {
 
 impl Meter {
     /// Counts what happened in a moment.
-    pub fn observe(&mut self, moment: &Moment) {
+    pub(crate) fn observe(&mut self, moment: &Moment) {
         for trace in &moment.traces {
             if let What::Server(server::Trace::Mvcc(mvcc::Trace::KeyPut { .. })) = trace.what {
                 self.counts.get_or_default(trace.member).puts += 1;
@@ -91,7 +91,7 @@ impl Meter {
     }
 
     /// Takes a sample of all members.
-    pub fn sample(&self, world: &World, moment: MomentId, at: Time) -> Sample {
+    pub(crate) fn sample(&self, world: &World, moment: MomentId, at: Time) -> Sample {
         let measured = |id: MachineId| Measured {
             gauges: world.server_at(id).map(Gauges::read),
             counts: self.counts.get(&id).copied().unwrap_or_default(),

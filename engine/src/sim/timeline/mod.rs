@@ -174,7 +174,7 @@ impl Timeline {
     }
 
     /// The error to show if there's no room for another moment.
-    pub fn full(&self) -> Option<ActionError> {
+    pub(crate) fn full(&self) -> Option<ActionError> {
         self.is_out_of_room().then_some(ActionError::RecordIsFull { moments: self.room })
     }
 
@@ -196,7 +196,7 @@ impl Timeline {
     }
 
     /// Uses up some of the room, for work that records nothing.
-    pub fn spend(&mut self, moments: MomentId) {
+    pub(crate) fn spend(&mut self, moments: MomentId) {
         self.room = self.room.saturating_sub(moments);
     }
 
@@ -250,7 +250,7 @@ impl Timeline {
     }
 
     /// Lets time pass until an action of another run, and repeats it if it makes sense here.
-    pub fn redo(&mut self, act: &Act) {
+    pub(crate) fn redo(&mut self, act: &Act) {
         self.advance(act.at);
         let _ = self.act(act.action.clone());
     }
@@ -438,7 +438,7 @@ impl Timeline {
     }
 
     /// The broken promises that were found since then.
-    pub fn broken_since(&self, watch: &PromiseWatch) -> &[Violation] {
+    pub(crate) fn broken_since(&self, watch: &PromiseWatch) -> &[Violation] {
         let news = self.found.saturating_sub(watch.found) as usize;
         &self.violations[self.violations.len().saturating_sub(news)..]
     }

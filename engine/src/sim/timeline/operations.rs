@@ -68,7 +68,7 @@ struct Open {
 
 impl OpenRequests {
     /// Looks at a moment, and returns the operations that end in it.
-    pub fn observe(&mut self, world: &World, id: MomentId, moment: &Moment) -> Vec<Ended> {
+    pub(crate) fn observe(&mut self, world: &World, id: MomentId, moment: &Moment) -> Vec<Ended> {
         let mut ended = Vec::new();
         for trace in &moment.traces {
             if let What::Client(Client::RequestBegun { client, request, .. }) = trace.what

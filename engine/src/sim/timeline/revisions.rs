@@ -8,7 +8,7 @@ use crate::{
 
 /// The revision that each entry made, for entries that any member has applied.
 #[derive(Clone, Debug, Default)]
-pub struct Revisions {
+pub(crate) struct Revisions {
     made: CowTree<Index, i64>,
     newest: i64,
 }
@@ -18,7 +18,7 @@ impl Revisions {
     const FIRST: i64 = 1;
 
     /// Looks at what happened.
-    pub fn observe(&mut self, moment: &Moment) {
+    pub(crate) fn observe(&mut self, moment: &Moment) {
         for trace in moment.traces.iter() {
             // the first member to apply an entry shows its revision; an entry that changes no key makes none
             if let Some(&server::Trace::Apply(Apply::Applied { index, revision, .. })) =
@@ -32,7 +32,7 @@ impl Revisions {
     }
 
     /// The revision that an entry made, if it made one.
-    pub fn made_by(&self, index: Index) -> Option<i64> {
+    pub(crate) fn made_by(&self, index: Index) -> Option<i64> {
         self.made.get(&index).copied()
     }
 }

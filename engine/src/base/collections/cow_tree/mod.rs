@@ -8,7 +8,7 @@
 mod node;
 mod walk;
 
-pub use walk::Ascend;
+pub(crate) use walk::Ascend;
 
 use node::{Node, Target};
 use std::{
@@ -45,7 +45,7 @@ impl<'a, K, V> NodeView<'a, K, V> {
 /// One node of a whole tree. Its children are next to each other in the next level.
 #[cfg(test)]
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct NodeShape<'a, K> {
+pub(crate) struct NodeShape<'a, K> {
     pub keys: Vec<&'a K>,
     /// Position of the first child in the next level.
     pub first_child: usize,
@@ -84,7 +84,7 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
     }
 
     /// Sets the value of `key`, and returns the value that it had.
-    pub fn insert(&mut self, key: K, value: V) -> Option<V> {
+    pub(crate) fn insert(&mut self, key: K, value: V) -> Option<V> {
         let Some(root) = &mut self.root else {
             self.root = Some(Rc::new(Node { items: vec![(key, value)], children: Vec::new() }));
             self.len = 1;
@@ -101,7 +101,7 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
     }
 
     /// Returns the value of `key`, to change it in place. Nodes that are shared with a clone are copied first.
-    pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
+    pub(crate) fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
@@ -140,7 +140,7 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
 
     /// Calls `change` with the value of each key and with what comes with the key. The keys must ascend, because the search for a
     /// key starts where the last one ended, and not at the root.
-    pub fn update_each<T>(
+    pub(crate) fn update_each<T>(
         &mut self,
         keys: impl IntoIterator<Item = (K, T)>,
         mut change: impl FnMut(&K, &mut V, T),
@@ -152,7 +152,7 @@ impl<K: Ord + Clone, V: Clone, const DEGREE: usize> CowTree<K, V, DEGREE> {
     }
 
     /// Removes `key`, and returns its value. If the key doesn't exist, nothing is copied.
-    pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
+    pub(crate) fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
@@ -174,12 +174,12 @@ impl<K, V, const DEGREE: usize> CowTree<K, V, DEGREE> {
     }
 
     /// Returns true if there are no keys.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.len == 0
     }
 
     /// Returns the value of `key`.
-    pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
+    pub(crate) fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
@@ -193,7 +193,7 @@ impl<K, V, const DEGREE: usize> CowTree<K, V, DEGREE> {
     }
 
     /// Returns every key and value in ascending order.
-    pub fn iter(&self) -> Ascend<'_, K, V> {
+    pub(crate) fn iter(&self) -> Ascend<'_, K, V> {
         Ascend::new(self.root.as_ref())
     }
 
@@ -217,7 +217,7 @@ impl<K, V, const DEGREE: usize> CowTree<K, V, DEGREE> {
 
     /// Returns the levels of the tree from the root down, each from left to right.
     #[cfg(test)]
-    pub fn shape(&self) -> Vec<Vec<NodeShape<'_, K>>> {
+    pub(crate) fn shape(&self) -> Vec<Vec<NodeShape<'_, K>>> {
         let mut levels = Vec::new();
         let mut level: Vec<NodeView<'_, K, V>> = self.root().into_iter().collect();
         while !level.is_empty() {

@@ -7,7 +7,7 @@ use std::{borrow::Borrow, ops::Bound, rc::Rc};
 type Stack<'a, K, V> = Vec<(&'a Node<K, V>, usize)>;
 
 /// Keys and values in ascending order. A frame `(node, i)` yields item `i` next.
-pub struct Ascend<'a, K, V> {
+pub(crate) struct Ascend<'a, K, V> {
     stack: Stack<'a, K, V>,
 }
 

@@ -58,7 +58,7 @@ pub(crate) fn only_later(release: &Release, has: impl Fn(&Release) -> bool) -> O
 }
 
 /// Returns the note that etcdutl has taken over what this command did with files, if that's so in a release.
-pub fn moved_to_etcdutl(release: &Release, command: &str) -> Option<Text> {
+pub(crate) fn moved_to_etcdutl(release: &Release, command: &str) -> Option<Text> {
     let moved = match command {
         "snapshot" => "etcdutl snapshot restore, etcdutl snapshot status",
         "defrag" => "etcdutl defrag --data-dir",

@@ -39,7 +39,8 @@ const fn later(name: &'static str, short: &'static str) -> Spec {
 }
 
 /// etcdctl itself.
-pub const ETCDCTL: Spec = Spec { arguments: "", ..group("", "Talk to an etcd cluster", GLOBAL) };
+pub(crate) const ETCDCTL: Spec =
+    Spec { arguments: "", ..group("", "Talk to an etcd cluster", GLOBAL) };
 
 /// All other commands in the order in which etcdctl adds them. Each group comes before its commands.
 pub const COMMANDS: &[Spec] = &[
@@ -178,7 +179,7 @@ pub const COMMANDS: &[Spec] = &[
 ];
 
 /// etcdutl itself.
-pub const ETCDUTL: Spec = group("etcdutl", "", ETCDUTL_FLAGS);
+pub(crate) const ETCDUTL: Spec = group("etcdutl", "", ETCDUTL_FLAGS);
 
 /// The commands of etcdutl.
 pub(super) const OF_ETCDUTL: &[Spec] = &[
@@ -229,7 +230,7 @@ const fn span(name: &'static str, default: &'static str, usage: &'static str) ->
 }
 
 /// The values of `--write-out`, in the order of [`crate::etcd::etcdctl::Format`].
-pub const FORMATS: &[&str] = &["simple", "json", "fields", "table", "protobuf"];
+pub(crate) const FORMATS: &[&str] = &["simple", "json", "fields", "table", "protobuf"];
 
 pub(super) const HELP: Flag = Flag { short: Some('h'), ..switch("help", "show this text") };
 
@@ -247,7 +248,7 @@ const PREFIX: Flag = switch("prefix", "every key that starts with <key>");
 const FROM_KEY: Flag = switch("from-key", "every key from <key> on");
 
 /// The flags that every command has.
-pub const GLOBAL: &[Flag] = &[
+pub(crate) const GLOBAL: &[Flag] = &[
     WRITE_OUT,
     switch("hex", "show keys and values in hexadecimal"),
     text("endpoints", "=[127.0.0.1:2379]", "the members to ask, with commas between them"),
@@ -276,7 +277,7 @@ pub const GLOBAL: &[Flag] = &[
 
 /// The flags of [`GLOBAL`] that do something here. The others say how a real client reaches its cluster.
 /// They're accepted without effect, so that a line from a runbook can be typed unchanged.
-pub const EFFECTIVE: &[&str] = &[
+pub(crate) const EFFECTIVE: &[&str] = &[
     "write-out",
     "hex",
     "endpoints",

@@ -26,7 +26,7 @@
 pub mod changes;
 pub(crate) mod cobra;
 mod command_table;
-pub mod usage;
+pub(crate) mod usage;
 
 use super::{
     Flag,
@@ -36,7 +36,8 @@ use crate::base::{Release, quote::lossy};
 use command_table::HELP;
 use command_table::OF_ETCDUTL;
 
-pub use command_table::{COMMANDS, EFFECTIVE, ETCDCTL, ETCDUTL, FORMATS, GLOBAL};
+pub use command_table::COMMANDS;
+pub(crate) use command_table::{EFFECTIVE, ETCDCTL, ETCDUTL, FORMATS, GLOBAL};
 
 /// A command, or a group of commands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -71,22 +72,22 @@ pub enum CommandKind {
 
 impl Spec {
     /// Returns the last word of the name.
-    pub fn word(&self) -> &'static str {
+    pub(crate) fn word(&self) -> &'static str {
         self.name.rsplit(' ').next().filter(|word| !word.is_empty()).unwrap_or("etcdctl")
     }
 
     /// Returns true if this is etcdutl or one of its commands.
-    pub fn is_etcdutl(&self) -> bool {
+    pub(crate) fn is_etcdutl(&self) -> bool {
         self.name.starts_with(ETCDUTL.name)
     }
 
     /// Returns true if this is etcdctl or etcdutl itself.
-    pub fn is_program(&self) -> bool {
+    pub(crate) fn is_program(&self) -> bool {
         self.name.is_empty() || self.name == ETCDUTL.name
     }
 
     /// Returns true if a release has the command.
-    pub fn is_in(&self, release: &Release) -> bool {
+    pub(crate) fn is_in(&self, release: &Release) -> bool {
         changes::has_command(release, self.name)
     }
 
@@ -108,7 +109,7 @@ impl Spec {
     }
 
     /// Returns the commands in this group, in the order in which they're added.
-    pub fn children(&self, release: &Release) -> Vec<&'static Spec> {
+    pub(crate) fn children(&self, release: &Release) -> Vec<&'static Spec> {
         let is_child = |spec: &&Spec| {
             spec.name.rsplit_once(' ').map_or("", |(group, _)| group) == self.name
                 && spec.is_in(release)
@@ -117,19 +118,19 @@ impl Spec {
     }
 
     /// Returns the flags that the command inherits from its group and from the program.
-    pub fn inherited(&self, release: &Release) -> Vec<Flag> {
+    pub(crate) fn inherited(&self, release: &Release) -> Vec<Flag> {
         let groups = std::iter::successors(self.parent(), |group| group.parent());
         groups.flat_map(|group| group.declared_flags(release)).collect()
     }
 
     /// Returns the command's own flags, without `--help`.
-    pub fn declared_flags(&self, release: &Release) -> Vec<Flag> {
+    pub(crate) fn declared_flags(&self, release: &Release) -> Vec<Flag> {
         let is_there = |flag: &&Flag| changes::has_flag(release, self.name, flag.name);
         self.flags.iter().filter(is_there).copied().collect()
     }
 
     /// Returns the command's own flags, including `--help`.
-    pub fn own_flags(&self, release: &Release) -> Vec<Flag> {
+    pub(crate) fn own_flags(&self, release: &Release) -> Vec<Flag> {
         [self.declared_flags(release), vec![HELP]].concat()
     }
 

@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// Returns what `version`, `etcdutl version` or `options` prints.
-pub fn about(release: &Release, command: &str) -> String {
+pub(crate) fn about(release: &Release, command: &str) -> String {
     if command == "options" {
         let flags = cobra::flags(ETCDCTL.declared_flags(release));
         return format!("Global Flags:\n{flags}");
@@ -24,7 +24,7 @@ pub fn about(release: &Release, command: &str) -> String {
 
 /// Returns what `help` prints for an unknown topic: the program's own usage without `--help`, because only a command that is run
 /// gets that flag.
-pub fn usage_of_nothing(release: &Release, program: &Spec) -> (Stream, String) {
+pub(crate) fn usage_of_nothing(release: &Release, program: &Spec) -> (Stream, String) {
     match is_cobras(release, program) {
         true => (Stream::Err, cobra::usage(release, program)),
         false => (Stream::Out, usage_with(release, program, program.declared_flags(release))),
@@ -32,7 +32,7 @@ pub fn usage_of_nothing(release: &Release, program: &Spec) -> (Stream, String) {
 }
 
 /// Returns what `--help` prints for a command.
-pub fn usage(release: &Release, spec: &Spec) -> String {
+pub(crate) fn usage(release: &Release, spec: &Spec) -> String {
     match is_cobras(release, spec) {
         true => cobra::help(release, spec),
         false => usage_with(release, spec, spec.own_flags(release)),
@@ -45,7 +45,12 @@ fn is_cobras(release: &Release, spec: &Spec) -> bool {
 
 impl ArgError {
     /// Creates the error for a word that names no command of a program.
-    pub fn unknown_command(release: &Release, program: &Spec, at: usize, word: &[u8]) -> ArgError {
+    pub(crate) fn unknown_command(
+        release: &Release,
+        program: &Spec,
+        at: usize,
+        word: &[u8],
+    ) -> ArgError {
         let (name, typed) = (program.word(), lossy(word));
         let message = format!("unknown command {} for \"{name}\"", go(word));
         let meant = match &suggestions(release, program, &typed)[..] {

@@ -63,7 +63,7 @@ pub(crate) fn status(command: &str, words: &Words) -> Result<FileTask, ArgError>
 }
 
 /// Returns what `snapshot status` prints after `notice`. `file` is the file's content, or `None` if it doesn't exist.
-pub fn describe(show: Show, notice: &str, path: &str, file: Option<&[u8]>) -> Printed {
+pub(crate) fn describe(show: Show, notice: &str, path: &str, file: Option<&[u8]>) -> Printed {
     let mut printed = Printed::default();
     printed.put(Stream::Err, notice.to_string());
     let failed = |message| Err(ShowError::new(EXIT_ERROR, message));

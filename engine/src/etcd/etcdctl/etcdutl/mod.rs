@@ -3,7 +3,7 @@
 //!
 //! Left out: `migrate` doesn't search the log for entries of a newer version.
 
-pub mod file;
+pub(crate) mod file;
 pub(crate) mod restore;
 
 use super::{
@@ -109,7 +109,12 @@ fn target(words: &Words) -> Result<ClusterVersion, ArgError> {
 
 impl DatabaseTask {
     /// Runs the command on the content of its file. Returns the output, and the file's new content if it could be opened.
-    pub fn run(&self, show: Show, file: Option<&[u8]>, now: Time) -> (Printed, Option<Bytes>) {
+    pub(crate) fn run(
+        &self,
+        show: Show,
+        file: Option<&[u8]>,
+        now: Time,
+    ) -> (Printed, Option<Bytes>) {
         let (db, sums) = split_sum(file.unwrap_or_default());
         let opened = match file {
             Some(_) => Backend::open(db)

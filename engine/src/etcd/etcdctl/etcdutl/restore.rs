@@ -70,7 +70,7 @@ impl RestoreTask {
     }
 
     /// Returns the directory of the log, if the log has its own.
-    pub fn wal_dir(&self) -> Option<&str> {
+    pub(crate) fn wal_dir(&self) -> Option<&str> {
         Some(self.flag("wal-dir")).filter(|dir| !dir.is_empty())
     }
 
@@ -80,7 +80,7 @@ impl RestoreTask {
     /// - `taken`: returns true if there is something in a directory
     /// - `now`: the time on the client's clock
     /// - `segment_bytes`: the size of a segment of the log
-    pub fn run(
+    pub(crate) fn run(
         &self,
         release: &'static Release,
         saved: Option<&[u8]>,

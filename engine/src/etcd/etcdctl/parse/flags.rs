@@ -54,7 +54,7 @@ pub(crate) const TARGETS: &[&str] = &["key", "version", "create", "modify", "val
 pub(crate) const ORDERS: &[&str] = &["ascend", "descend"];
 
 /// A flag without a one-letter form.
-pub const fn flag(name: &'static str, takes: Takes) -> Flag {
+pub(crate) const fn flag(name: &'static str, takes: Takes) -> Flag {
     Flag { name, short: None, takes, default: "", usage: "" }
 }
 
@@ -92,7 +92,7 @@ pub enum ErrorStyle {
 
 impl ArgError {
     /// Creates an error for word `at` that makes etcdctl exit with `code`.
-    pub fn new(at: usize, code: u8, message: impl Into<Text>) -> ArgError {
+    pub(crate) fn new(at: usize, code: u8, message: impl Into<Text>) -> ArgError {
         ArgError {
             at,
             message: message.into(),
@@ -121,17 +121,17 @@ impl ArgError {
     }
 
     /// Sets the text that's printed before the error.
-    pub fn before(self, before: String) -> ArgError {
+    pub(crate) fn before(self, before: String) -> ArgError {
         ArgError { before, ..self }
     }
 
     /// Sets how the error is printed.
-    pub fn styled(self, style: ErrorStyle) -> ArgError {
+    pub(crate) fn styled(self, style: ErrorStyle) -> ArgError {
         ArgError { style, ..self }
     }
 
     /// Adds advice.
-    pub fn remedy(mut self, remedy: impl Into<Text>) -> ArgError {
+    pub(crate) fn remedy(mut self, remedy: impl Into<Text>) -> ArgError {
         self.remedy = remedy.into();
         self
     }
@@ -225,7 +225,7 @@ impl Words {
     }
 
     /// Returns the last value given for a flag, and the value's index.
-    pub fn value(&self, name: &str) -> Option<(&[u8], usize)> {
+    pub(crate) fn value(&self, name: &str) -> Option<(&[u8], usize)> {
         self.flags.iter().rev().find(|f| f.0 == name).map(|f| (f.1.as_slice(), f.2))
     }
 
@@ -263,7 +263,7 @@ impl Words {
     }
 
     /// Returns a flag's value as a whole number, if the flag is given.
-    pub fn int(&self, name: &str) -> Option<i64> {
+    pub(crate) fn int(&self, name: &str) -> Option<i64> {
         self.text(name).and_then(|(value, _)| whole(&value).ok())
     }
 }
@@ -292,7 +292,7 @@ fn count(text: &str) -> Result<i64, Wrong> {
 
 /// Returns the index of the next word that is neither a flag nor a flag's value, or the number of words if there is
 /// none. An unknown flag is assumed to take a value, as in cobra (`stripFlags`).
-pub fn next_word(args: &[Vec<u8>], from: usize, known: &[Flag]) -> usize {
+pub(crate) fn next_word(args: &[Vec<u8>], from: usize, known: &[Flag]) -> usize {
     let mut at = from;
     while let Some(arg) = args.get(at) {
         if arg == b"--" {

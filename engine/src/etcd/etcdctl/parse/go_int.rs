@@ -4,21 +4,21 @@ use crate::base::quote::{go, lossy};
 
 /// Why a text isn't a valid number, in Go's words.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum IntError {
+pub(crate) enum IntError {
     Syntax,
     Range,
 }
 
 impl IntError {
     /// Returns the error of a function of `strconv` for this word.
-    pub fn message(self, function: &str, word: &[u8]) -> String {
+    pub(crate) fn message(self, function: &str, word: &[u8]) -> String {
         let why = if self == IntError::Syntax { "invalid syntax" } else { "value out of range" };
         format!("strconv.{function}: parsing {}: {why}", go(word))
     }
 }
 
 /// Parses a word as [`parse_int`] does. The error is Go's message.
-pub fn go_int(word: &[u8], base: u32) -> Result<i64, String> {
+pub(crate) fn go_int(word: &[u8], base: u32) -> Result<i64, String> {
     parse_int(&lossy(word), base).map_err(|error| error.message("ParseInt", word))
 }
 
@@ -27,7 +27,7 @@ pub fn go_int(word: &[u8], base: u32) -> Result<i64, String> {
 ///
 /// # Errors
 /// [`IntError`], the first that Go would report.
-pub fn parse_int(text: &str, base: u32) -> Result<i64, IntError> {
+pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, IntError> {
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let number = i128::from(parse_uint(digits, base)?);
     i64::try_from(if text.starts_with('-') { -number } else { number }).map_err(|_| IntError::Range)
@@ -37,7 +37,7 @@ pub fn parse_int(text: &str, base: u32) -> Result<i64, IntError> {
 ///
 /// # Errors
 /// [`IntError`], the first that Go would report.
-pub fn parse_uint(text: &str, base: u32) -> Result<u64, IntError> {
+pub(crate) fn parse_uint(text: &str, base: u32) -> Result<u64, IntError> {
     let (base, digits) = if base == 0 { by_prefix(text)? } else { (base, text.to_string()) };
     if digits.is_empty() {
         return Err(IntError::Syntax);

@@ -155,7 +155,7 @@ impl Call {
     }
 
     /// Returns how long etcdctl waits after these warnings.
-    pub fn pause(&self) -> Time {
+    pub(crate) fn pause(&self) -> Time {
         let waits = if self.show.release.waits_before_delete() { self.warns.len() } else { 0 };
         Time::from_ms(2000 * waits as u64)
     }

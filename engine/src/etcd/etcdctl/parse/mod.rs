@@ -1,13 +1,13 @@
 //! Turns the words of a command line into a call.
 
 pub(crate) mod auth;
-pub mod call;
+pub(crate) mod call;
 pub mod flags;
 mod go_int;
 pub mod kv;
 pub(crate) mod line;
 mod member;
-pub mod near;
-pub mod task;
-pub mod txn;
+pub(crate) mod near;
+pub(crate) mod task;
+pub(crate) mod txn;
 pub mod value;

@@ -3,7 +3,7 @@
 use crate::base::Text;
 
 /// Returns the word that needs the fewest changed letters, if these are few enough for a typo.
-pub fn nearest<'a>(word: &str, among: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn nearest<'a>(word: &str, among: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let word: String = word.chars().take(LONGEST).collect();
     let most = (word.chars().count() / 3).max(1);
     let scored = among.into_iter().map(|w| (score(&word, w), w));
@@ -11,12 +11,12 @@ pub fn nearest<'a>(word: &str, among: impl IntoIterator<Item = &'a str>) -> Opti
 }
 
 /// Returns the remedy that suggests what was probably meant.
-pub fn did_you_mean(words: &str) -> Text {
+pub(crate) fn did_you_mean(words: &str) -> Text {
     text!("did you mean {}?", words)
 }
 
 /// Returns the suggestion in a remedy that [`did_you_mean`] has made.
-pub fn meant(remedy: &Text) -> Option<&str> {
+pub(crate) fn meant(remedy: &Text) -> Option<&str> {
     remedy.values_of("did you mean {}?")?.first().map(|words| &**words)
 }
 
@@ -28,7 +28,7 @@ fn score(word: &str, candidate: &str) -> usize {
 
 /// Counts the letters to insert, remove or change (Levenshtein distance). With `swaps`, two neighbours that are
 /// swapped count as one (Damerau).
-pub fn distance(a: &str, b: &str, swaps: bool) -> usize {
+pub(crate) fn distance(a: &str, b: &str, swaps: bool) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().take(LONGEST).collect(), b.chars().collect());
     let mut rows = vec![(0..=b.len()).collect::<Vec<usize>>()];
     for i in 1..=a.len() {

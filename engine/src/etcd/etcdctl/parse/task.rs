@@ -223,6 +223,6 @@ pub(crate) fn mirror(words: &Words) -> Result<Task, ArgError> {
 }
 
 /// The default of `lock --ttl`.
-pub const LOCK_TTL: i64 = 10;
+pub(crate) const LOCK_TTL: i64 = 10;
 /// clientv3 `defaultSessionTTL`.
 pub(crate) const SESSION_TTL: i64 = 60;

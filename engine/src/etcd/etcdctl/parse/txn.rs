@@ -192,7 +192,7 @@ fn operation(
 }
 
 /// Splits a line into words (etcdctl `argify`).
-pub fn argify(release: &Release, line: &str, at: usize) -> Result<Vec<Vec<u8>>, ArgError> {
+pub(crate) fn argify(release: &Release, line: &str, at: usize) -> Result<Vec<Vec<u8>>, ArgError> {
     let mut found: Vec<&str> = Vec::new();
     let mut rest = line;
     while let Some(first) = rest.chars().next() {

@@ -5,10 +5,10 @@ use super::near::did_you_mean;
 use crate::base::{MachineId, NodeId, Text, Time, quote};
 
 /// A message and a remedy.
-pub type Wrong = (Text, Text);
+pub(crate) type Wrong = (Text, Text);
 
 /// Parses a duration such as `500ms`, `1.5s`, `20us` or `1m30s`. It must be whole microseconds, and not negative.
-pub fn span(text: &str) -> Result<Time, Wrong> {
+pub(crate) fn span(text: &str) -> Result<Time, Wrong> {
     let ns = nanoseconds(text)?;
     let us = u64::try_from(ns / 1000).ok().filter(|_| ns % 1000 == 0);
     us.map(Time).ok_or_else(|| invalid_duration(text))
@@ -16,7 +16,7 @@ pub fn span(text: &str) -> Result<Time, Wrong> {
 
 /// Parses a client's timeout. A negative one means that the client doesn't wait at all, and so does one below a
 /// microsecond (`1ns`).
-pub fn client_timeout(text: &str) -> Result<Time, Wrong> {
+pub(crate) fn client_timeout(text: &str) -> Result<Time, Wrong> {
     u64::try_from(nanoseconds(text)?.max(0) / 1000).map(Time).map_err(|_| invalid_duration(text))
 }
 
@@ -69,7 +69,7 @@ fn no_time(why: Text) -> Wrong {
 }
 
 /// Returns `number` times `scale`, if that's a whole number.
-pub fn scaled(number: &str, scale: u64) -> Option<u64> {
+pub(crate) fn scaled(number: &str, scale: u64) -> Option<u64> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     if whole.is_empty() || fraction.len() > 9 || (number.contains('.') && fraction.is_empty()) {
         return None;
@@ -101,12 +101,12 @@ pub(crate) fn meant_member(text: &str) -> Option<u64> {
 }
 
 /// Parses a member's ID in hexadecimal. The error is Go's.
-pub fn hex_id(text: &str) -> Result<NodeId, String> {
+pub(crate) fn hex_id(text: &str) -> Result<NodeId, String> {
     parse_uint(text, 16).map_err(|error| error.message("ParseUint", text.as_bytes()))
 }
 
 /// Formats a duration as Go's `time.Duration` prints it: `1.5s`, `2m0s`, `17µs`.
-pub fn go_duration(span: Time) -> String {
+pub(crate) fn go_duration(span: Time) -> String {
     let us = span.us();
     let with = |whole: u64, part: u64, digits: usize, unit: &str| {
         let part = format!("{part:0digits$}");
@@ -131,7 +131,7 @@ pub fn go_duration(span: Time) -> String {
 }
 
 /// Parses a letter followed by a number from 1, without leading zeros.
-pub fn numbered(text: &str, letter: char) -> Option<u64> {
+pub(crate) fn numbered(text: &str, letter: char) -> Option<u64> {
     let digits = text.strip_prefix(letter)?;
     let plain = digits.bytes().all(|b| b.is_ascii_digit()) && !digits.starts_with('0');
     digits.parse().ok().filter(|_| plain)

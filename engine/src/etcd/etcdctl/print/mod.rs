@@ -1,7 +1,7 @@
 //! Prints responses as etcdctl does, after `etcdctl/ctlv3/command/printer*.go`.
 
 pub(crate) mod cluster;
-pub mod printed;
+pub(crate) mod printed;
 pub(crate) mod store;
 mod table;
 pub(crate) mod tool_log;
@@ -26,7 +26,7 @@ use store::{as_response, lease_id, txn_simple};
 
 /// An error of etcdctl in the place of a response's output.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ShowError {
+pub(crate) struct ShowError {
     pub message: String,
     /// etcdctl's exit code.
     pub code: u8,
@@ -58,7 +58,7 @@ impl Call {
     /// Returns what etcdctl writes to standard output for this response.
     ///
     /// Some combinations of flags are refused only here, after the request was carried out. etcdctl does the same.
-    pub fn print(&self, response: &Response) -> Result<String, ShowError> {
+    pub(crate) fn print(&self, response: &Response) -> Result<String, ShowError> {
         let refuse = |code, message| Err(ShowError::new(code, message));
         let Show { format, release, .. } = self.show;
         if let Request::Range(get) = &self.request {

@@ -35,7 +35,7 @@ impl Printed {
     }
 
     /// Appends another output, whose exit code replaces this one.
-    pub fn and(mut self, next: Printed) -> Printed {
+    pub(crate) fn and(mut self, next: Printed) -> Printed {
         self.parts.extend(next.parts);
         Printed { code: next.code, ..self }
     }

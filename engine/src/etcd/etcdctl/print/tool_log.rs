@@ -15,11 +15,17 @@ pub(crate) struct ToolLog {
 
 impl ToolLog {
     /// Adds a line of the level `info`. `fields` are JSON without the braces, or empty.
-    pub fn line(&mut self, caller: Caller, message: &str, fields: &str) {
+    pub(crate) fn line(&mut self, caller: Caller, message: &str, fields: &str) {
         self.line_at("info", caller, message, fields);
     }
 
-    pub fn line_at(&mut self, level: &str, (file, lines): Caller, message: &str, fields: &str) {
+    pub(crate) fn line_at(
+        &mut self,
+        level: &str,
+        (file, lines): Caller,
+        message: &str,
+        fields: &str,
+    ) {
         let seconds = &timestamp(self.now)[..SECONDS];
         let line = lines[self.release.column()];
         let fields = if fields.is_empty() { String::new() } else { format!("\t{{{fields}}}") };
@@ -27,11 +33,11 @@ impl ToolLog {
     }
 
     /// Adds bbolt's lines about opening a database, if the release has them. `timeout` is how long it would wait for the lock.
-    pub fn opened(&mut self, path: &str, timeout: &str) {
+    pub(crate) fn opened(&mut self, path: &str, timeout: &str) {
         self.opened_at([0, 0, 203, 213], path, timeout);
     }
 
-    pub fn opened_at(&mut self, lines: [u16; 4], path: &str, timeout: &str) {
+    pub(crate) fn opened_at(&mut self, lines: [u16; 4], path: &str, timeout: &str) {
         if !self.release.has_etcdutl_of_3_6() {
             return;
         }
@@ -50,7 +56,7 @@ impl ToolLog {
     }
 
     /// Adds the line about looking up the host of a URL.
-    pub fn resolved(&mut self, url: &str) {
+    pub(crate) fn resolved(&mut self, url: &str) {
         let host = url.split("://").nth(1).unwrap_or_default().trim_end_matches('/');
         if host.starts_with("localhost:") {
             return;

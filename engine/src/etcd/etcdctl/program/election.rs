@@ -50,17 +50,17 @@ enum CampaignStage {
 }
 
 impl Campaign {
-    pub fn new(name: String, proposal: String, session: Session) -> Campaign {
+    pub(crate) fn new(name: String, proposal: String, session: Session) -> Campaign {
         let prefix = name + "/";
         Campaign { session, prefix, proposal, my_revision: 0, stage: CampaignStage::Begins }
     }
 
     /// Returns true while there is no lease yet. Until then, etcdctl doesn't catch Ctrl+C.
-    pub fn is_young(&self) -> bool {
+    pub(crate) fn is_young(&self) -> bool {
         self.session.lease == 0
     }
 
-    pub fn candidacy(&self) -> Candidacy {
+    pub(crate) fn candidacy(&self) -> Candidacy {
         use CampaignStage::*;
         let stage = match self.stage {
             Begins | Stands | Proclaims | Waits => CandidacyStage::Waiting,
@@ -70,7 +70,7 @@ impl Campaign {
         Candidacy { prefix: self.prefix.as_str().into(), key: self.key(), is_election: true, stage }
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         let mut effects = self.session.start(now);
         if self.session.lease != 0 {
             effects.extend(self.stand());
@@ -96,7 +96,11 @@ impl Campaign {
         RequestOp::Put(PutRequest { lease: self.session.lease, ..put(self.key(), &*self.proposal) })
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => [renewals, self.stand()].concat(),
             Event::Done(_) if self.stage == CampaignStage::Leads => out.fail(EXIT_ERROR, EXPIRED),
@@ -177,15 +181,19 @@ pub(super) struct Observe {
 }
 
 impl Observe {
-    pub fn new(name: String) -> Observe {
+    pub(crate) fn new(name: String) -> Observe {
         Observe { session: Session::new(SESSION_TTL, 0), prefix: name + "/", leader: None }
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         self.session.start(now)
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => [renewals, self.look()].concat(),
             Event::Failed(error) => out.fail(EXIT_ERROR, &error),

@@ -109,17 +109,17 @@ impl Running {
     }
 
     /// Returns the keys of the account that pays and of the one that is paid.
-    pub fn accounts(&self) -> [Bytes; 2] {
+    pub(crate) fn accounts(&self) -> [Bytes; 2] {
         ["ann", "bob"].map(|name| self.key(name))
     }
 
     /// Returns the key that the holder of a lock writes.
-    pub fn report(&self) -> Bytes {
+    pub(crate) fn report(&self) -> Bytes {
         format!("report-{}", self.example.side_name()).as_str().into()
     }
 
     /// Returns a key as it was read, if it existed.
-    pub fn known(&self, key: &Bytes) -> Option<&KeyValue> {
+    pub(crate) fn known(&self, key: &Bytes) -> Option<&KeyValue> {
         self.known.iter().find(|kv| kv.key == *key)
     }
 
@@ -453,7 +453,7 @@ const BRIEF: Time = Time::from_ms(2_000);
 const WORK: Time = Time::from_ms(1_000);
 const TTL: i64 = 5;
 /// What a transfer moves.
-pub const SUM: i64 = 10;
+pub(crate) const SUM: i64 = 10;
 const DONE_MAX: usize = 8;
 const MOD: i32 = 2;
 /// `ErrLost`

@@ -21,11 +21,11 @@ pub(super) struct KeepAlive {
 }
 
 impl KeepAlive {
-    pub fn new(id: LeaseId, once: bool) -> KeepAlive {
+    pub(crate) fn new(id: LeaseId, once: bool) -> KeepAlive {
         KeepAlive { id, renewals: (!once).then(Renewals::default) }
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         let Some(renewals) = &mut self.renewals else {
             let request = LeaseKeepAliveRequest { id: self.id, require_leader: false };
             return vec![ClientEffect::Ask(Tag::KeepAlive, Request::LeaseKeepAlive(request))];
@@ -33,7 +33,11 @@ impl KeepAlive {
         renewals.start(self.id, now)
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         let Some(renewals) = &self.renewals else { return self.handle_once(&event, out) };
         match renewals.handle(self.id, &event, out.now) {
             Renewed::Kept(answer, effects) => {

@@ -40,17 +40,17 @@ enum LockStage {
 }
 
 impl Lock {
-    pub fn new(name: String, session: Session, command: Vec<Vec<u8>>) -> Lock {
+    pub(crate) fn new(name: String, session: Session, command: Vec<Vec<u8>>) -> Lock {
         let mutex = Mutex::new(&name, session.lease);
         Lock { session, mutex, name, command, stage: LockStage::Locks }
     }
 
     /// Returns true while there is no lease yet. Until then, etcdctl doesn't catch Ctrl+C.
-    pub fn is_young(&self) -> bool {
+    pub(crate) fn is_young(&self) -> bool {
         self.session.lease == 0
     }
 
-    pub fn candidacy(&self) -> Candidacy {
+    pub(crate) fn candidacy(&self) -> Candidacy {
         self.mutex.candidacy(match self.stage {
             LockStage::Locks => CandidacyStage::Waiting,
             LockStage::Shows | LockStage::Holds | LockStage::Works => CandidacyStage::Holding,
@@ -58,7 +58,7 @@ impl Lock {
         })
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         let mut effects = self.session.start(now);
         if self.session.lease != 0 {
             effects.extend(self.mutex.lock());
@@ -66,7 +66,11 @@ impl Lock {
         effects
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => {
                 self.mutex = Mutex::new(&self.name, self.session.lease);

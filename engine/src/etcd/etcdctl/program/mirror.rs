@@ -25,18 +25,22 @@ pub(super) struct Mirror {
 }
 
 impl Mirror {
-    pub fn new(from: Bytes, to: Bytes) -> Mirror {
+    pub(crate) fn new(from: Bytes, to: Bytes) -> Mirror {
         Mirror { from, to, ..Mirror::default() }
     }
 
-    pub fn start(&mut self) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self) -> Vec<ClientEffect> {
         vec![
             ClientEffect::Ask(Tag::Step, Request::Range(all_keys(&self.from))),
             ClientEffect::Wake(Tag::Step, REPORT_INTERVAL),
         ]
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         let (mut effects, mut is_idle) = (Vec::new(), self.writes.is_empty());
         match event {
             ProgramEvent::Answer(_, Err(error)) => return out.fail(EXIT_ERROR, &error),

@@ -22,7 +22,8 @@ mod wait_deletes;
 mod watch;
 mod worker;
 
-pub use example::{Running, SUM};
+pub use example::Running;
+pub(crate) use example::SUM;
 pub use worker::{Claim, Written};
 
 use super::{Call, Printed, Show, ShowError, Stream, Task, parse::task::SESSION_TTL};
@@ -52,7 +53,7 @@ pub enum Tag {
 
 /// An event that a program receives.
 #[derive(Clone, PartialEq, Debug)]
-pub enum ProgramEvent<'a> {
+pub(crate) enum ProgramEvent<'a> {
     /// The answer to a request, or the reason why there is none.
     Answer(Tag, Result<&'a Response, String>),
     /// A message from a stream.
@@ -67,7 +68,7 @@ pub enum ProgramEvent<'a> {
 
 /// An action that a program wants.
 #[derive(Clone, PartialEq, Debug)]
-pub enum ClientEffect {
+pub(crate) enum ClientEffect {
     /// Send a request. If it opens a stream, it stays open.
     Ask(Tag, Request),
     /// Send another message on a stream.
@@ -172,7 +173,7 @@ impl Out<'_> {
 
 impl Program {
     /// Creates a program that hasn't done anything yet.
-    pub fn new(task: &Task, show: Show) -> Program {
+    pub(crate) fn new(task: &Task, show: Show) -> Program {
         let part = match task.clone() {
             Task::Watch { create, interactive, command } => {
                 Part::Watch(watch::WatchCommand::new(create, interactive, command))
@@ -202,7 +203,7 @@ impl Program {
     }
 
     /// Starts the program and returns its first actions.
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         match &mut self.part {
             Part::Watch(watch) => watch.start(),
             Part::KeepAlive(keep) => keep.start(now),
@@ -218,7 +219,7 @@ impl Program {
     }
 
     /// Handles an event under these rules and returns the program's next actions.
-    pub fn handle(
+    pub(crate) fn handle(
         &mut self,
         event: ProgramEvent<'_>,
         rules: Rules,
@@ -244,12 +245,12 @@ impl Program {
     }
 
     /// Returns true if the terminal has to wait for the program's end, because the program never waits for others.
-    pub fn ends_by_itself(&self) -> bool {
+    pub(crate) fn ends_by_itself(&self) -> bool {
         matches!(self.part, Part::CheckPerf(_))
     }
 
     /// Returns true if Ctrl+C ends the program at once. Otherwise the program has to clean up first.
-    pub fn dies_at_once(&self) -> bool {
+    pub(crate) fn dies_at_once(&self) -> bool {
         match &self.part {
             Part::Watch(_)
             | Part::KeepAlive(_)
@@ -263,7 +264,7 @@ impl Program {
     }
 
     /// For a program that works under a lock: its last write while it believed that it held the lock.
-    pub fn written(&self) -> Option<&Written> {
+    pub(crate) fn written(&self) -> Option<&Written> {
         if let Part::Work(worker) = &self.part { worker.written() } else { None }
     }
 
@@ -294,17 +295,17 @@ impl Program {
     }
 
     /// Puts earlier output before the program's own.
-    pub fn after(self, printed: Printed) -> Self {
+    pub(crate) fn after(self, printed: Printed) -> Self {
         Self { printed: printed.and(self.printed.clone()), ..self }
     }
 
     /// Returns the output so far.
-    pub fn printed(&self) -> &Printed {
+    pub(crate) fn printed(&self) -> &Printed {
         &self.printed
     }
 
     /// Returns true if the program has ended.
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         self.is_over
     }
 }

@@ -52,16 +52,16 @@ pub(super) enum Locking {
 
 impl Mutex {
     /// Creates a mutex with this name and the lease of a session.
-    pub fn new(name: &str, lease: LeaseId) -> Mutex {
+    pub(crate) fn new(name: &str, lease: LeaseId) -> Mutex {
         Mutex { prefix: format!("{name}/"), lease, ..Mutex::default() }
     }
 
     /// Returns my key under the lock's name.
-    pub fn key(&self) -> Bytes {
+    pub(crate) fn key(&self) -> Bytes {
         Bytes::from(format!("{}{:x}", self.prefix, self.lease).as_str())
     }
 
-    pub fn candidacy(&self, stage: CandidacyStage) -> Candidacy {
+    pub(crate) fn candidacy(&self, stage: CandidacyStage) -> Candidacy {
         Candidacy {
             prefix: self.prefix.as_str().into(),
             key: self.key(),
@@ -71,23 +71,23 @@ impl Mutex {
     }
 
     /// Returns the revision at which my key was created. Every later holder of the lock has a greater one.
-    pub fn revision(&self) -> i64 {
+    pub(crate) fn revision(&self) -> i64 {
         self.my_revision
     }
 
     /// Returns the revision that `lock` gives its command as `ETCD_LOCK_REV`. After a wait it's later than that of
     /// the key, so it can't be used as a fencing token.
-    pub fn header_revision(&self) -> i64 {
+    pub(crate) fn header_revision(&self) -> i64 {
         self.header_revision
     }
 
     /// Returns the condition that I still hold the lock (`Mutex.IsOwner`). Add it to a write that must only succeed
     /// in that case.
-    pub fn is_owner(&self) -> Compare {
+    pub(crate) fn is_owner(&self) -> Compare {
         created_at(self.key(), self.my_revision)
     }
 
-    pub fn lock(&mut self) -> Vec<ClientEffect> {
+    pub(crate) fn lock(&mut self) -> Vec<ClientEffect> {
         self.stage = MutexStage::Acquires;
         let (key, owner) = (self.key(), first_created(&self.prefix));
         let put = PutRequest { key: key.clone(), lease: self.lease, ..Default::default() };
@@ -100,7 +100,7 @@ impl Mutex {
         step(Request::Txn(txn))
     }
 
-    pub fn handle(&mut self, event: &ProgramEvent<'_>) -> Locking {
+    pub(crate) fn handle(&mut self, event: &ProgramEvent<'_>) -> Locking {
         match (self.stage, event) {
             (MutexStage::Acquires, ProgramEvent::Answer(Tag::Step, Ok(Response::Txn(done)))) => {
                 self.my_revision = done.header.revision;
@@ -141,19 +141,19 @@ impl Mutex {
     }
 
     /// Stops waiting for the lock.
-    pub fn give_up(&self) -> Vec<ClientEffect> {
+    pub(crate) fn give_up(&self) -> Vec<ClientEffect> {
         let listens =
             matches!(self.stage, MutexStage::Waits).then_some(ClientEffect::Stop(Tag::Watch));
         listens.into_iter().chain(self.unlock()).collect()
     }
 
     /// Deletes my key. The lease isn't revoked but expires, as in etcdctl.
-    pub fn unlock(&self) -> Vec<ClientEffect> {
+    pub(crate) fn unlock(&self) -> Vec<ClientEffect> {
         step(Request::DeleteRange(delete(self.key())))
     }
 
     /// Requests my key.
-    pub fn read(&self) -> Vec<ClientEffect> {
+    pub(crate) fn read(&self) -> Vec<ClientEffect> {
         step(Request::Range(one(self.key())))
     }
 }

@@ -39,7 +39,7 @@ pub(super) struct CheckPerf {
 }
 
 impl CheckPerf {
-    pub fn new(
+    pub(crate) fn new(
         prefix: Bytes,
         rate: u64,
         clients: u32,
@@ -49,11 +49,15 @@ impl CheckPerf {
         CheckPerf { prefix, rate, clients, compacts, defragments, ..CheckPerf::default() }
     }
 
-    pub fn start(&mut self) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self) -> Vec<ClientEffect> {
         step(Request::Range(RangeRequest { limit: 1, ..all_keys(&self.prefix) }))
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match event {
             ProgramEvent::Answer(Tag::Client(client), answer) => {
                 let since = self.busy.remove(&client).unwrap_or(out.now);

@@ -29,13 +29,18 @@ pub(super) enum Renewed<'a> {
 }
 
 impl Renewals {
-    pub fn start(&mut self, lease: LeaseId, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, lease: LeaseId, now: Time) -> Vec<ClientEffect> {
         self.since = now;
         let deadline = ClientEffect::Wake(Tag::Deadline, self.next_look(now, FIRST_ANSWER));
         vec![ClientEffect::Ask(Tag::KeepAlive, request(lease)), deadline]
     }
 
-    pub fn handle<'a>(&self, lease: LeaseId, event: &ProgramEvent<'a>, now: Time) -> Renewed<'a> {
+    pub(crate) fn handle<'a>(
+        &self,
+        lease: LeaseId,
+        event: &ProgramEvent<'a>,
+        now: Time,
+    ) -> Renewed<'a> {
         match event {
             ProgramEvent::Streamed(Tag::KeepAlive, answer @ Response::LeaseKeepAlive(kept)) => {
                 if kept.ttl <= 0 {

@@ -21,15 +21,19 @@ pub(super) struct Service {
 }
 
 impl Service {
-    pub fn new(name: String, address: String, ttl: i64) -> Service {
+    pub(crate) fn new(name: String, address: String, ttl: i64) -> Service {
         Service { name, address, session: Session::new(ttl, 0), leaves: false }
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         self.session.start(now)
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => [renewals, step(self.put())].concat(),
             Event::Kept(effects) => effects,

@@ -40,11 +40,11 @@ pub(super) enum Event {
 
 impl Session {
     /// Creates a session with an existing lease, or with 0 for a new one.
-    pub fn new(ttl: i64, lease: LeaseId) -> Session {
+    pub(crate) fn new(ttl: i64, lease: LeaseId) -> Session {
         Session { lease, ttl, renewals: Renewals::default(), is_done: false }
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         if self.lease != 0 {
             return self.renewals.start(self.lease, now);
         }
@@ -53,14 +53,14 @@ impl Session {
     }
 
     /// Gives up the lease and all requests. After a pause, the program is woken to begin a new session.
-    pub fn restart(&mut self) -> Vec<ClientEffect> {
+    pub(crate) fn restart(&mut self) -> Vec<ClientEffect> {
         *self = Session::new(self.ttl, 0);
         let stops = [Tag::KeepAlive, Tag::Step, Tag::Watch].map(ClientEffect::Stop);
         stops.into_iter().chain([ClientEffect::Wake(Tag::Step, PAUSE)]).collect()
     }
 
     /// Handles an event if it's for the session.
-    pub fn handle(&mut self, event: &ProgramEvent<'_>, now: Time) -> Event {
+    pub(crate) fn handle(&mut self, event: &ProgramEvent<'_>, now: Time) -> Event {
         match (self.lease, event) {
             (0, ProgramEvent::Answer(Tag::Step, Ok(Response::LeaseGrant(granted)))) => {
                 self.lease = granted.id;

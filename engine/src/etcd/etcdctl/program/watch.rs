@@ -37,7 +37,7 @@ pub(super) struct WatchCommand {
 }
 
 impl WatchCommand {
-    pub fn new(
+    pub(crate) fn new(
         create: WatchCreateRequest,
         interactive: bool,
         command: Vec<Vec<u8>>,
@@ -46,7 +46,7 @@ impl WatchCommand {
         WatchCommand { create, interactive, watches: None, command, runs: false, events, update }
     }
 
-    pub fn start(&mut self) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self) -> Vec<ClientEffect> {
         match self.interactive {
             true => Vec::new(),
             false => self.send(WatchSay::Create(self.create.clone())),
@@ -65,7 +65,11 @@ impl WatchCommand {
         }]
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match event {
             ProgramEvent::Streamed(_, Response::Watch(update)) if self.command.is_empty() => {
                 self.print_events(update, out);

@@ -80,22 +80,22 @@ pub struct Claim {
 }
 
 impl Worker {
-    pub fn new(name: String, ttl: i64, takes: Time, put: Option<(Bytes, Bytes)>) -> Worker {
+    pub(crate) fn new(name: String, ttl: i64, takes: Time, put: Option<(Bytes, Bytes)>) -> Worker {
         let (session, mutex) = (Session::new(ttl, 0), Mutex::new(&name, 0));
         let (found, written) = (Counter::default(), None);
         Worker { name, takes, put, session, mutex, stage: WorkerStage::Locks, found, written }
     }
 
-    pub fn start(&mut self, now: Time) -> Vec<ClientEffect> {
+    pub(crate) fn start(&mut self, now: Time) -> Vec<ClientEffect> {
         self.session.start(now)
     }
 
     /// Returns this worker's last write.
-    pub fn written(&self) -> Option<&Written> {
+    pub(crate) fn written(&self) -> Option<&Written> {
         self.written.as_ref()
     }
 
-    pub fn candidacy(&self) -> Candidacy {
+    pub(crate) fn candidacy(&self) -> Candidacy {
         use WorkerStage::*;
         self.mutex.candidacy(match self.stage {
             Locks => CandidacyStage::Waiting,
@@ -104,7 +104,7 @@ impl Worker {
         })
     }
 
-    pub fn claim(&self) -> Claim {
+    pub(crate) fn claim(&self) -> Claim {
         let has_read = matches!(self.stage, WorkerStage::Works | WorkerStage::Writes);
         Claim {
             lease: self.session.lease,
@@ -114,7 +114,11 @@ impl Worker {
         }
     }
 
-    pub fn handle(&mut self, event: ProgramEvent<'_>, out: &mut Out<'_>) -> Vec<ClientEffect> {
+    pub(crate) fn handle(
+        &mut self,
+        event: ProgramEvent<'_>,
+        out: &mut Out<'_>,
+    ) -> Vec<ClientEffect> {
         match self.session.handle(&event, out.now) {
             Event::Begun(renewals) => [renewals, self.lock()].concat(),
             Event::Failed(_) => self.restart(),

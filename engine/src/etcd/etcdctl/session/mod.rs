@@ -131,7 +131,7 @@ impl Session {
     }
 
     /// Puts earlier output before the session's own.
-    pub fn after(self, printed: Printed) -> Self {
+    pub(crate) fn after(self, printed: Printed) -> Self {
         Self { printed: printed.and(self.printed.clone()), ..self }
     }
 
@@ -189,23 +189,23 @@ impl Session {
     }
 
     /// Returns the machines behind all endpoints.
-    pub fn machines(&self) -> Vec<MachineId> {
+    pub(crate) fn machines(&self) -> Vec<MachineId> {
         self.endpoints.iter().map(|endpoint| endpoint.id).collect()
     }
 
     /// Ends the call with this output, whatever it was waiting for.
-    pub fn end_with(&mut self, printed: Printed) {
+    pub(crate) fn end_with(&mut self, printed: Printed) {
         self.printed = std::mem::take(&mut self.printed).and(printed);
         self.stage = CallStage::Over;
     }
 
     /// Returns the call that this session runs.
-    pub fn call(&self) -> &Call {
+    pub(crate) fn call(&self) -> &Call {
         &self.call
     }
 
     /// Returns the output so far, even while the call is still running.
-    pub fn written(&self) -> &Printed {
+    pub(crate) fn written(&self) -> &Printed {
         &self.printed
     }
 
@@ -449,17 +449,17 @@ impl Session {
     }
 
     /// Adds a line to the client's own log.
-    pub fn log(&mut self, line: String) {
+    pub(crate) fn log(&mut self, line: String) {
         self.printed.put(Stream::Log, line);
     }
 
     /// Returns true if this is `endpoint health`, which has a separate client for each endpoint.
-    pub fn is_health(&self) -> bool {
+    pub(crate) fn is_health(&self) -> bool {
         self.stage == CallStage::Health
     }
 
     /// Returns the host by which gRPC names a client's target.
-    pub fn target(&self, via: Via) -> String {
+    pub(crate) fn target(&self, via: Via) -> String {
         let has_own_client = self.call.show.release.dials_each_endpoint()
             || matches!(self.stage, CallStage::Leader(_) | CallStage::Health);
         match via {
@@ -471,7 +471,7 @@ impl Session {
     }
 
     /// Returns why there is no connection for a request: the error of the endpoint that was tried last.
-    pub fn refusal(&self, via: Via) -> String {
+    pub(crate) fn refusal(&self, via: Via) -> String {
         let (last, first) = match via {
             Via::One(at) => (self.endpoints.get(at), self.endpoints.get(at)),
             Via::All => (self.endpoints.last(), self.endpoints.first()),

@@ -148,7 +148,7 @@ impl MemoryStorage {
     }
 
     /// Returns the hard state and the configuration at the snapshot.
-    pub fn initial_state(&self) -> (HardState, &ConfState) {
+    pub(crate) fn initial_state(&self) -> (HardState, &ConfState) {
         (self.hard_state, &self.snapshot.metadata.conf_state)
     }
 
@@ -163,7 +163,7 @@ impl MemoryStorage {
     }
 
     /// Returns the latest snapshot. Its index is 0 if there is none.
-    pub fn snapshot(&self) -> &Rc<Snapshot> {
+    pub(crate) fn snapshot(&self) -> &Rc<Snapshot> {
         &self.snapshot
     }
 

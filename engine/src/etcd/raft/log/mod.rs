@@ -211,7 +211,7 @@ impl RaftLog {
 
     /// Returns the last index whose current entry is on disk. While a tail is being replaced, storage still
     /// holds the old tail, which may be longer. The new entries count only once they're on disk themselves.
-    pub fn stable_index(&self) -> Index {
+    pub(crate) fn stable_index(&self) -> Index {
         let snapshot = self.unstable.snapshot.as_ref().map(|snapshot| snapshot.metadata.index);
         let first_in_memory = snapshot.unwrap_or(self.unstable.offset);
         self.storage.last_index().min(first_in_memory - 1)
@@ -328,7 +328,7 @@ fn copy_entries<'a>(
 
 impl EntryId {
     /// Returns the ID of `entry`.
-    pub fn from_entry(entry: &Entry) -> EntryId {
+    pub(crate) fn from_entry(entry: &Entry) -> EntryId {
         EntryId { term: entry.term, index: entry.index }
     }
 }

@@ -9,7 +9,7 @@ use crate::base::encoding::{
 };
 
 /// Appends an entry.
-pub fn put_entry(out: &mut Vec<u8>, entry: &Entry) {
+pub(crate) fn put_entry(out: &mut Vec<u8>, entry: &Entry) {
     put_uint(out, 1, entry.entry_type as u64);
     put_uint(out, 2, entry.term);
     put_uint(out, 3, entry.index);
@@ -30,7 +30,7 @@ pub fn entry_size(entry: &Entry) -> u64 {
 ///
 /// # Errors
 /// [`WireError`] at the first field that can't be read.
-pub fn entry_and_data(message: &[u8]) -> Result<(Entry, &[u8]), WireError> {
+pub(crate) fn entry_and_data(message: &[u8]) -> Result<(Entry, &[u8]), WireError> {
     let (mut entry, mut data) = (Entry::default(), &[][..]);
     for field in Fields::new(message) {
         match field? {

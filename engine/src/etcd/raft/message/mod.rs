@@ -147,7 +147,7 @@ enumerations! {
 
 impl Snapshot {
     /// Returns true if this stands for "no snapshot" (index 0).
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.metadata.index == 0
     }
 }
@@ -201,7 +201,7 @@ pub struct Message {
 
 impl Message {
     /// Returns the context of the read in a `ReadIndex` or `ReadIndexResp`.
-    pub fn read_context(&self) -> Option<u64> {
+    pub(crate) fn read_context(&self) -> Option<u64> {
         context_of(&self.entries.first()?.data)
     }
 
@@ -214,18 +214,18 @@ impl Message {
 
 /// Encodes a read's context. It's a number that the requester has chosen, big-endian as in etcd's server
 /// (`uint64ToBigEndianBytes`).
-pub fn context_bytes(context: u64) -> Bytes {
+pub(crate) fn context_bytes(context: u64) -> Bytes {
     Bytes::from(context.to_be_bytes())
 }
 
 /// Decodes the number in a read's context.
-pub fn context_of(bytes: &[u8]) -> Option<u64> {
+pub(crate) fn context_of(bytes: &[u8]) -> Option<u64> {
     Some(u64::from_be_bytes(bytes.try_into().ok()?))
 }
 
 /// Encodes the number that the leader has given to a read, as heartbeats carry it: little-endian. Only raft
 /// itself writes and reads it.
-pub fn number_bytes(number: u64) -> Bytes {
+pub(crate) fn number_bytes(number: u64) -> Bytes {
     Bytes::from(number.to_le_bytes())
 }
 
@@ -272,21 +272,21 @@ impl MessageType {
 
     /// Returns true for messages that a member only sends to itself. They must never come from the network
     /// (`IsLocalMsg`).
-    pub fn is_local(self) -> bool {
+    pub(crate) fn is_local(self) -> bool {
         use MessageType::*;
         matches!(self, Hup | Beat | Unreachable | SnapStatus | CheckQuorum)
             || matches!(self, StorageAppend | StorageAppendResp | StorageApply | StorageApplyResp)
     }
 
     /// Returns true for responses. They count only if the sender is a member (`IsResponseMsg`).
-    pub fn is_response(self) -> bool {
+    pub(crate) fn is_response(self) -> bool {
         use MessageType::*;
         matches!(self, AppResp | VoteResp | HeartbeatResp | Unreachable | ReadIndexResp)
             || matches!(self, PreVoteResp | StorageAppendResp | StorageApplyResp)
     }
 
     /// Returns the type of the response to a vote request of this type.
-    pub fn vote_response(self) -> MessageType {
+    pub(crate) fn vote_response(self) -> MessageType {
         if self == MessageType::PreVote { MessageType::PreVoteResp } else { MessageType::VoteResp }
     }
 }

@@ -37,7 +37,7 @@ pub enum ConfChangeError {
 }
 
 /// The configuration and progress to switch to.
-pub type Changed = Result<(GroupConfig, ProgressMap), ConfChangeError>;
+pub(crate) type Changed = Result<(GroupConfig, ProgressMap), ConfChangeError>;
 
 impl Changer<'_> {
     /// Enters a joint configuration. The current voters become the outgoing ones, and `changes` turn them

@@ -2,7 +2,7 @@
 
 pub mod confchange;
 pub mod inflights;
-pub mod progress;
+pub(crate) mod progress;
 pub mod quorum;
 
 use super::message::ConfState;
@@ -26,7 +26,7 @@ pub struct GroupConfig {
 }
 
 /// The progress of every member, in ascending order of the IDs.
-pub type ProgressMap = Vec<(NodeId, Progress)>;
+pub(crate) type ProgressMap = Vec<(NodeId, Progress)>;
 
 /// What a leader knows about its followers, and a candidate about the votes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -56,12 +56,12 @@ impl ProgressTracker {
     }
 
     /// Creates an empty window.
-    pub fn new_inflights(&self) -> Inflights {
+    pub(crate) fn new_inflights(&self) -> Inflights {
         Inflights::new(self.max_inflight_msgs, self.max_inflight_bytes)
     }
 
     /// Returns the position of `id` in [`Self::progress`].
-    pub fn position(&self, id: NodeId) -> Option<usize> {
+    pub(crate) fn position(&self, id: NodeId) -> Option<usize> {
         // Groups are small, so a scan is faster than a binary search.
         self.progress.iter().position(|(member, _)| *member == id)
     }
@@ -107,31 +107,31 @@ impl ProgressTracker {
     }
 
     /// Returns the match index of each voter, for a trace.
-    pub fn matches(&self) -> Vec<(NodeId, Index)> {
+    pub(crate) fn matches(&self) -> Vec<(NodeId, Index)> {
         let voters = self.progress.iter().filter(|(_, pr)| !pr.is_learner);
         voters.map(|(id, pr)| (*id, pr.matched)).collect()
     }
 
     /// Returns true if a quorum has been active since the last check.
-    pub fn quorum_active(&self) -> bool {
+    pub(crate) fn quorum_active(&self) -> bool {
         let active = |id| self.get(id).filter(|pr| !pr.is_learner).map(|pr| pr.recent_active);
         self.config.voters.vote_result(active) == VoteResult::Won
     }
 
     /// Clears the votes for a new election.
-    pub fn reset_votes(&mut self) {
+    pub(crate) fn reset_votes(&mut self) {
         self.votes.clear();
     }
 
     /// Records a vote. Only the first vote of a member counts.
-    pub fn record_vote(&mut self, id: NodeId, granted: bool) {
+    pub(crate) fn record_vote(&mut self, id: NodeId, granted: bool) {
         if let Err(at) = self.votes.binary_search_by_key(&id, |(id, _)| *id) {
             self.votes.insert(at, (id, granted));
         }
     }
 
     /// Returns the number of granted votes, the number of rejected votes, and the result.
-    pub fn tally_votes(&self) -> (u64, u64, VoteResult) {
+    pub(crate) fn tally_votes(&self) -> (u64, u64, VoteResult) {
         let voter = |id| self.get(id).is_some_and(|pr| !pr.is_learner);
         let count = |granted| {
             let votes = self.votes.iter().filter(|(id, vote)| *vote == granted && voter(*id));

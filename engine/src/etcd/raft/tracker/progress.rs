@@ -47,7 +47,7 @@ pub struct Progress {
 impl Progress {
     /// Creates the progress of a follower about which nothing is known yet. The first append starts at
     /// `next`.
-    pub fn new(next: Index, inflights: Inflights, is_learner: bool) -> Progress {
+    pub(crate) fn new(next: Index, inflights: Inflights, is_learner: bool) -> Progress {
         Progress {
             matched: 0,
             next,
@@ -69,7 +69,7 @@ impl Progress {
     }
 
     /// Goes back to probing. Starts after the last known match, or after the snapshot that was sent.
-    pub fn become_probe(&mut self) {
+    pub(crate) fn become_probe(&mut self) {
         let snapshot = self.pending_snapshot;
         let after_snapshot = self.state == ProgressState::Snapshot;
         self.reset_state(ProgressState::Probe);
@@ -82,13 +82,13 @@ impl Progress {
     }
 
     /// Starts streaming, because the logs are known to agree.
-    pub fn become_replicate(&mut self) {
+    pub(crate) fn become_replicate(&mut self) {
         self.reset_state(ProgressState::Replicate);
         self.next = self.matched + 1;
     }
 
     /// Records that a snapshot at `index` is on its way.
-    pub fn become_snapshot(&mut self, index: Index) {
+    pub(crate) fn become_snapshot(&mut self, index: Index) {
         self.reset_state(ProgressState::Snapshot);
         self.pending_snapshot = index;
         self.next = index + 1;
@@ -97,7 +97,7 @@ impl Progress {
 
     /// Records that an append with `count` entries of `bytes` bytes was sent.
     #[inline]
-    pub fn sent_entries(&mut self, count: u64, bytes: u64) {
+    pub(crate) fn sent_entries(&mut self, count: u64, bytes: u64) {
         if self.state == ProgressState::Replicate {
             if count > 0 {
                 self.next += count;
@@ -112,7 +112,7 @@ impl Progress {
     }
 
     /// Returns true if an append, even an empty one, would tell the follower about a later commit.
-    pub fn can_bump_commit(&self, commit: Index) -> bool {
+    pub(crate) fn can_bump_commit(&self, commit: Index) -> bool {
         commit > self.sent_commit && self.sent_commit < self.next - 1
     }
 
@@ -132,7 +132,7 @@ impl Progress {
     /// Handles a rejection of the append after index `rejected`. The follower suggests trying again after
     /// `hint`. Returns false if the rejection is outdated because the leader has learned more in the
     /// meantime.
-    pub fn maybe_decrease(&mut self, rejected: Index, hint: Index) -> bool {
+    pub(crate) fn maybe_decrease(&mut self, rejected: Index, hint: Index) -> bool {
         if self.state == ProgressState::Replicate {
             if rejected <= self.matched {
                 // The follower has confirmed this index since. Going back would resend entries for

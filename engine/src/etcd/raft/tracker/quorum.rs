@@ -41,14 +41,14 @@ impl FromIterator<NodeId> for Majority {
 
 impl Majority {
     /// Adds a member unless it's already there.
-    pub fn insert(&mut self, id: NodeId) {
+    pub(crate) fn insert(&mut self, id: NodeId) {
         if let Err(at) = self.0.binary_search(&id) {
             self.0.insert(at, id);
         }
     }
 
     /// Removes a member if it's there.
-    pub fn remove(&mut self, id: NodeId) {
+    pub(crate) fn remove(&mut self, id: NodeId) {
         if let Ok(at) = self.0.binary_search(&id) {
             self.0.remove(at);
         }

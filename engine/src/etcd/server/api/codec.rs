@@ -114,7 +114,7 @@ messages! {
 
 impl RequestHeader {
     /// Makes the header of the proposal `id`, which `sender` made.
-    pub fn new(id: u64, sender: &AuthInfo) -> RequestHeader {
+    pub(crate) fn new(id: u64, sender: &AuthInfo) -> RequestHeader {
         RequestHeader { id, username: sender.username.clone(), auth_revision: sender.revision }
     }
 }

@@ -148,12 +148,12 @@ impl std::error::Error for RpcError {}
 
 impl RpcError {
     /// Returns the error as gRPC words it.
-    pub fn with_code(&self) -> String {
+    pub(crate) fn with_code(&self) -> String {
         format!("rpc error: code = {:?} desc = {self}", self.code())
     }
 
     /// Returns the text that the error has inside the server, and in its log. gRPC's layer rewords it (`v3rpc/util.go`).
-    pub fn inner_text(&self) -> String {
+    pub(crate) fn inner_text(&self) -> String {
         const REWORDED: [(RpcError, &str); 10] = [
             (RpcError::NoSpace, "etcdserver: no space"),
             (RpcError::LeaseNotFound, "lease not found"),
@@ -174,7 +174,7 @@ impl RpcError {
     }
 
     /// Returns true if the error comes from the store of users and roles.
-    pub fn is_of_auth(&self) -> bool {
+    pub(crate) fn is_of_auth(&self) -> bool {
         use RpcError::*;
         matches!(
             self,

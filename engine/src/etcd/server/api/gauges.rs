@@ -26,7 +26,7 @@ pub struct Gauges {
 
 impl Gauges {
     /// Reads the current values of a member.
-    pub fn read(server: &EtcdServer) -> Gauges {
+    pub(crate) fn read(server: &EtcdServer) -> Gauges {
         let (store, watches) = (server.store(), server.watches());
         let watchable = watches.watchable();
         let watchers = watchable.watchers().count();

@@ -50,7 +50,7 @@ impl HealthRequest {
     }
 
     /// Returns the answer if the check's linearizable read has failed with this error. The other checks came first, and passed.
-    pub fn failed(&self, error: &RpcError, release: &Release) -> (u32, String) {
+    pub(crate) fn failed(&self, error: &RpcError, release: &Release) -> (u32, String) {
         match self.checks(release) {
             Some(checks) => {
                 self.report(&checks, &|check| (check == LINEARIZABLE).then(|| error.to_string()))

@@ -2,12 +2,12 @@
 
 pub mod address;
 pub mod codec;
-pub mod error;
-pub mod gauges;
+pub(crate) mod error;
+pub(crate) mod gauges;
 pub(crate) mod grpc;
 mod health;
 mod loggable;
 pub mod messages;
 pub(crate) mod range_stream;
-pub mod rpc;
-pub mod validate;
+pub(crate) mod rpc;
+pub(crate) mod validate;

@@ -334,7 +334,7 @@ impl Request {
     }
 
     /// Returns true if the request is a call of `KV.RangeStream`.
-    pub fn is_range_stream(&self) -> bool {
+    pub(crate) fn is_range_stream(&self) -> bool {
         matches!(self, Request::Range(range) if range.stream)
     }
 
@@ -357,7 +357,7 @@ impl Request {
 
     /// Returns the request that this command of etcdctl sends, with texts as its first fields. Returns `None` if there's no such
     /// request, or if a field isn't a text.
-    pub fn of_command(command: &str, texts: &[&[u8]]) -> Option<Request> {
+    pub(crate) fn of_command(command: &str, texts: &[&[u8]]) -> Option<Request> {
         let mut request =
             Request::all().into_iter().find(|request| request.command() == command)?;
         message::fill(request.message_mut(), texts)?;
@@ -365,7 +365,7 @@ impl Request {
     }
 
     /// Returns the number and name of the field in `InternalRaftRequest`, or `None` if the request never goes through the log.
-    pub fn field(&self) -> Option<(u32, &'static str)> {
+    pub(crate) fn field(&self) -> Option<(u32, &'static str)> {
         self.rpc().field
     }
 
@@ -376,7 +376,7 @@ impl Request {
 
     /// Returns true if applying the request changes nothing (etcd `noSideEffect`). Then only the member that received the request
     /// applies it.
-    pub fn has_no_side_effect(&self) -> bool {
+    pub(crate) fn has_no_side_effect(&self) -> bool {
         matches!(self, Request::Range(_))
     }
 
@@ -423,7 +423,7 @@ impl std::fmt::Display for Method {
 
 impl Response {
     /// Returns true if the response comes on a stream, which stays open afterwards.
-    pub fn is_streamed(&self) -> bool {
+    pub(crate) fn is_streamed(&self) -> bool {
         matches!(self, Response::Watch(_) | Response::LeaseKeepAlive(_))
     }
 }

@@ -44,7 +44,7 @@ impl Limits {
 }
 
 /// Checks one request without looking at the store.
-pub fn check(request: &Request, release: &Release, limits: Limits) -> Result<(), RpcError> {
+pub(crate) fn check(request: &Request, release: &Release, limits: Limits) -> Result<(), RpcError> {
     match request {
         Request::Range(range) if range.stream => {
             check_range(range, release).and(range_stream::check(range))
@@ -59,16 +59,16 @@ pub fn check(request: &Request, release: &Release, limits: Limits) -> Result<(),
 }
 
 /// Returns true if a learner serves this request (etcd `isRPCSupportedForLearner`).
-pub fn is_for_learners(request: &Request) -> bool {
+pub(crate) fn is_for_learners(request: &Request) -> bool {
     let is_local = |range: &RangeRequest| range.serializable && !range.stream;
     matches!(request, Request::Status(_) | Request::Snapshot(_) | Request::Health(_))
         || matches!(request, Request::Range(range) if is_local(range))
 }
 
 /// `--max-request-bytes`, 1.5 MiB by default.
-pub const MAX_REQUEST_BYTES: u64 = 1536 * 1024;
+pub(crate) const MAX_REQUEST_BYTES: u64 = 1536 * 1024;
 /// `--max-request-bytes` plus 512 KiB of overhead (`server/etcdserver/api/v3rpc/grpc.go`, `grpcOverheadBytes`).
-pub const MAX_MESSAGE_BYTES: u64 = MAX_REQUEST_BYTES + 512 * 1024;
+pub(crate) const MAX_MESSAGE_BYTES: u64 = MAX_REQUEST_BYTES + 512 * 1024;
 
 fn check_range(range: &RangeRequest, release: &Release) -> Result<(), RpcError> {
     if range.key.is_empty() {

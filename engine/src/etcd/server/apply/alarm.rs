@@ -36,23 +36,23 @@ impl AlarmType {
 
 impl AlarmMember {
     /// Returns the alarm's type, if etcd knows it.
-    pub fn alarm_type(&self) -> Option<AlarmType> {
+    pub(crate) fn alarm_type(&self) -> Option<AlarmType> {
         [AlarmType::NoSpace, AlarmType::Corrupt].into_iter().find(|it| *it as i32 == self.alarm)
     }
 }
 
 impl AlarmRequest {
-    pub const ACTIVATE: i32 = 1;
-    pub const DEACTIVATE: i32 = 2;
+    pub(crate) const ACTIVATE: i32 = 1;
+    pub(crate) const DEACTIVATE: i32 = 2;
 }
 
 /// Returns the alarms in a database.
-pub fn alarms(backend: &Backend) -> Vec<AlarmMember> {
+pub(crate) fn alarms(backend: &Backend) -> Vec<AlarmMember> {
     backend.rows(Bucket::Alarm).filter_map(|(key, _)| decode(key).ok()).collect()
 }
 
 /// Returns true if a database has an alarm of this type.
-pub fn has_alarm(backend: &Backend, alarm: AlarmType) -> bool {
+pub(crate) fn has_alarm(backend: &Backend, alarm: AlarmType) -> bool {
     alarms(backend).iter().any(|it| it.alarm == alarm as i32)
 }
 
@@ -95,12 +95,12 @@ impl Applier<'_> {
 
 impl EtcdServer {
     /// Returns the alarms, as of the last entry that this member has applied.
-    pub fn alarms(&self) -> Vec<AlarmMember> {
+    pub(crate) fn alarms(&self) -> Vec<AlarmMember> {
         alarms(self.applied.store.backend())
     }
 
     /// Returns true if the member doesn't obey one of its alarms. A running 3.5 obeys only one of two, and a restarted one both.
-    pub fn ignores_an_alarm(&self) -> bool {
+    pub(crate) fn ignores_an_alarm(&self) -> bool {
         self.release.obeys_one_alarm()
             && self.applied.links.lack_one_of(self.applied.store.backend())
     }

@@ -65,13 +65,13 @@ pub(crate) struct Applied {
 
 impl Applied {
     /// Creates the state before any entry is applied.
-    pub fn new(store: Store, leases: LessorConfig, quota: Quota) -> Applied {
+    pub(crate) fn new(store: Store, leases: LessorConfig, quota: Quota) -> Applied {
         let (lessor, first_revision) = (Lessor::new(leases), FIRST_REVISION);
         Applied { store, lessor, max_learners: 1, quota, first_revision, ..Applied::default() }
     }
 
     /// Applies the request of the entry at `index`. If this creates a revision, the index is remembered for it.
-    pub fn apply(
+    pub(crate) fn apply(
         &mut self,
         cx: &Cx<'_>,
         (index, InternalRaftRequest { request, sender, .. }): (Index, &InternalRaftRequest),
@@ -95,7 +95,7 @@ impl Applied {
     }
 
     /// Returns an applier for a request whose result is needed.
-    pub fn applier<'a>(
+    pub(crate) fn applier<'a>(
         &'a mut self,
         release: &'a Release,
         clock: Time,
@@ -121,19 +121,19 @@ impl Applied {
     }
 
     /// Returns a response header with the store's revision.
-    pub fn header(&self) -> ResponseHeader {
+    pub(crate) fn header(&self) -> ResponseHeader {
         ResponseHeader::at(self.store.revision())
     }
 
     /// Returns the index of the entry that created a revision of the store. It's unknown for revisions that were already in the
     /// database when this process loaded it, and for those that were compacted long ago.
-    pub fn index_of_revision(&self, revision: i64) -> Option<Index> {
+    pub(crate) fn index_of_revision(&self, revision: i64) -> Option<Index> {
         let at = usize::try_from(revision.checked_sub(self.first_revision)?).ok()?;
         self.revisions.get(at).copied()
     }
 
     /// Replaces the store and the leases with the content of a database.
-    pub fn restore_store(
+    pub(crate) fn restore_store(
         &mut self,
         (backend, release): (Backend, &Release),
         clock: Time,
@@ -157,7 +157,7 @@ impl Applied {
 
     /// Saves the applied index and the configuration in the same transaction as the changes themselves (etcd
     /// `OnPreCommitUnsafe`).
-    pub fn save_progress(&mut self, conf: &ConfState) {
+    pub(crate) fn save_progress(&mut self, conf: &ConfState) {
         // After a restart, entries that are already in the database come again. Until they have all passed, the database's own
         // index is newer.
         if self.index < self.consistent.index {
@@ -169,7 +169,7 @@ impl Applied {
     }
 
     /// Returns the members in the format of etcd 2's store. While 3.6 replays its log, its rows are ahead of the applied entry.
-    pub fn v2_store(&self) -> Bytes {
+    pub(crate) fn v2_store(&self) -> Bytes {
         let replayed = self.v2.as_ref().filter(|_| self.index < self.consistent.index);
         let cluster = replayed.unwrap_or(&self.cluster);
         let (removed, version): (Vec<NodeId>, _) =

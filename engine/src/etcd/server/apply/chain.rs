@@ -68,7 +68,7 @@ impl Gates {
 
 /// The links that alarms have added to a process's chain, or taken out of it.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Debug)]
-pub struct Links {
+pub(crate) struct Links {
     corrupt: bool,
     capped: bool,
     /// Users and the quota are skipped.
@@ -107,7 +107,11 @@ type Link = fn(&mut Applier<'_>, &Request, Chain) -> Result<Response, Failure>;
 pub(super) struct Chain(&'static [Link]);
 
 impl Chain {
-    pub fn apply(self, applier: &mut Applier<'_>, request: &Request) -> Result<Response, Failure> {
+    pub(crate) fn apply(
+        self,
+        applier: &mut Applier<'_>,
+        request: &Request,
+    ) -> Result<Response, Failure> {
         match self.0 {
             [link, rest @ ..] => link(applier, request, Chain(rest)),
             [] => applier.backend(request),

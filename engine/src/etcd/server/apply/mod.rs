@@ -5,13 +5,13 @@
 //!
 //! This is the innermost applier. Committed requests reach it through `chain`.
 
-pub mod alarm;
+pub(crate) mod alarm;
 pub(crate) mod applied;
 pub(crate) mod chain;
 mod entry;
 pub(crate) mod entry_data;
 pub(crate) mod quota;
-pub mod txn;
+pub(crate) mod txn;
 
 use super::{
     AuthInfo, Failure, Fatal, Request, Response, RpcError, Trace,
@@ -37,7 +37,7 @@ use chain::{Gates, Links};
 use quota::Quota;
 
 /// Everything that a request is applied to.
-pub struct Applier<'a> {
+pub(crate) struct Applier<'a> {
     pub store: &'a mut Store,
     pub lessor: &'a mut Lessor,
     pub release: &'a Release,
@@ -61,7 +61,7 @@ pub struct Applier<'a> {
 
 /// The reasons for a request's result.
 #[derive(Clone, Default, Debug)]
-pub struct Reasons {
+pub(crate) struct Reasons {
     pub decisions: Sink<trace::Apply>,
     pub store: Sink<mvcc::Trace>,
     pub lease: Sink<lease::Trace>,
@@ -71,7 +71,7 @@ pub struct Reasons {
 
 impl Reasons {
     /// Returns an empty list of reasons.
-    pub fn new(on: bool) -> Reasons {
+    pub(crate) fn new(on: bool) -> Reasons {
         Reasons {
             decisions: Sink::new(on),
             store: Sink::new(on),

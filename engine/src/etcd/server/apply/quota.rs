@@ -17,9 +17,9 @@ pub struct Quota(pub i64);
 
 impl Quota {
     /// 2 GiB.
-    pub const DEFAULT: u64 = 2 << 30;
+    pub(crate) const DEFAULT: u64 = 2 << 30;
     /// etcd warns about a quota above 8 GiB.
-    pub const RECOMMENDED_MAX: u64 = 8 << 30;
+    pub(crate) const RECOMMENDED_MAX: u64 = 8 << 30;
 
     /// Returns the limit in bytes, if there is one.
     pub fn bytes(self) -> Option<u64> {

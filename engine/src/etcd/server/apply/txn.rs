@@ -446,9 +446,9 @@ const GREATER: i32 = 1;
 const LESS: i32 = 2;
 const NOT_EQUAL: i32 = 3;
 /// The operators, indexed by `Compare.CompareResult`.
-pub const SIGNS: &[&str] = &["=", ">", "<", "!="];
+pub(crate) const SIGNS: &[&str] = &["=", ">", "<", "!="];
 /// The targets, indexed by `Compare.CompareTarget`.
-pub const TARGETS: &[&str] = &["version", "create", "mod", "value", "lease"];
+pub(crate) const TARGETS: &[&str] = &["version", "create", "mod", "value", "lease"];
 
 #[cfg(test)]
 mod tests {

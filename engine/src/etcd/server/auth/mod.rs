@@ -44,7 +44,7 @@ impl AuthStore<'_> {
     }
 
     /// Returns the revision of the auth store. Every change of a user or a role raises it.
-    pub fn revision(self) -> u64 {
+    pub(crate) fn revision(self) -> u64 {
         let row = self.0.get(Bucket::Auth, REVISION.as_bytes());
         row.and_then(|row| row[..].try_into().ok()).map_or(1, u64::from_be_bytes)
     }
@@ -55,7 +55,7 @@ impl AuthStore<'_> {
     }
 
     /// Returns the role with this name.
-    pub fn role(self, name: &str) -> Option<Role> {
+    pub(crate) fn role(self, name: &str) -> Option<Role> {
         decode(self.0.get(Bucket::AuthRoles, name.as_bytes())?).ok()
     }
 
@@ -65,7 +65,7 @@ impl AuthStore<'_> {
     }
 
     /// Returns all roles, by name.
-    pub fn roles(self) -> Vec<Role> {
+    pub(crate) fn roles(self) -> Vec<Role> {
         self.all(Bucket::AuthRoles)
     }
 
@@ -76,7 +76,7 @@ impl AuthStore<'_> {
 
 impl User {
     /// Returns true if the user has this role.
-    pub fn has_role(&self, role: &str) -> bool {
+    pub(crate) fn has_role(&self, role: &str) -> bool {
         self.roles.iter().any(|known| known == role)
     }
 
@@ -86,6 +86,6 @@ impl User {
 }
 
 /// The name of the user and of the role that may do everything.
-pub const ROOT: &str = "root";
+pub(crate) const ROOT: &str = "root";
 const ENABLED: &str = "authEnabled";
 const REVISION: &str = "authRevision";

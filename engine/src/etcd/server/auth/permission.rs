@@ -68,12 +68,12 @@ impl Permission {
     const READ_WRITE: i32 = 2;
 
     /// Returns true if the permission is for this kind of access.
-    pub fn grants(&self, access: Access) -> bool {
+    pub(crate) fn grants(&self, access: Access) -> bool {
         self.perm_type == access as i32 || self.perm_type == Permission::READ_WRITE
     }
 
     /// Returns the first key after the range, or `None` if the range has no end.
-    pub fn end(&self) -> Option<Vec<u8>> {
+    pub(crate) fn end(&self) -> Option<Vec<u8>> {
         range_end(&self.key, &self.range_end)
     }
 

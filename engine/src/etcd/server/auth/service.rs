@@ -11,7 +11,7 @@ use crate::{
 
 /// The requests whose token comes from an entry that this member hasn't applied yet.
 #[derive(Clone, Default, Hash, Debug)]
-pub struct EarlyTokens(Vec<(Waiter, Request)>);
+pub(crate) struct EarlyTokens(Vec<(Waiter, Request)>);
 
 impl EarlyTokens {
     /// Ends the wait of a request. Returns `None` if the waiter isn't here.

@@ -24,22 +24,22 @@ impl Token {
 
 /// The tokens that a process knows, each with its user and its end by the machine's own clock.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct Tokens(BTreeMap<Token, (String, Time)>);
+pub(crate) struct Tokens(BTreeMap<Token, (String, Time)>);
 
 impl Tokens {
-    pub fn assign(&mut self, token: &str, user: &str, clock: Time) {
+    pub(crate) fn assign(&mut self, token: &str, user: &str, clock: Time) {
         self.0.retain(|_, (_, end)| *end >= clock);
         self.0.insert(Token::new(token), (user.into(), clock + TTL));
     }
 
     /// Returns the user of a token, which then lasts for the whole time again.
-    pub fn renew(&mut self, token: Token, clock: Time) -> Option<String> {
+    pub(crate) fn renew(&mut self, token: Token, clock: Time) -> Option<String> {
         let (user, end) = self.0.get_mut(&token).filter(|(_, end)| *end >= clock)?;
         *end = clock + TTL;
         Some(user.clone())
     }
 
-    pub fn invalidate_user(&mut self, name: &str) {
+    pub(crate) fn invalidate_user(&mut self, name: &str) {
         self.0.retain(|_, (user, _)| user != name);
     }
 }

@@ -44,15 +44,15 @@ pub enum ClusterState {
 
 impl ClusterState {
     /// The values of the flag.
-    pub const NAMES: [&'static str; 2] = ["new", "existing"];
+    pub(crate) const NAMES: [&'static str; 2] = ["new", "existing"];
 
     /// Returns the flag's value for this state.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ClusterState::NAMES[self as usize]
     }
 
     /// Returns the state for a value of the flag.
-    pub fn named(name: &str) -> Option<ClusterState> {
+    pub(crate) fn named(name: &str) -> Option<ClusterState> {
         [ClusterState::New, ClusterState::Existing].into_iter().find(|state| state.name() == name)
     }
 }
@@ -99,7 +99,7 @@ impl EtcdServer {
     /// Creates a new member. If it joins an existing cluster, it doesn't know any members yet, because they arrive with the log,
     /// like everything else. `now` is the real time and the time by the machine's own clock. `ops` must be carried out and synced
     /// before anything else.
-    pub fn bootstrap(
+    pub(crate) fn bootstrap(
         config: &ServerConfig,
         now: (Time, Time),
         rng: Rng,

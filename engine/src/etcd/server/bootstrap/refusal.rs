@@ -35,7 +35,7 @@ pub enum Refusal {
 
 impl Refusal {
     /// Returns the end of a process of this release.
-    pub fn by(self, release: &'static Release) -> Fatal {
+    pub(crate) fn by(self, release: &'static Release) -> Fatal {
         Fatal::Refused { release, why: self }
     }
 
@@ -150,7 +150,7 @@ impl Refusal {
     }
 
     /// Says what to do about the refusal on a real machine, which has no `--without`.
-    pub fn real_remedy(&self) -> Text {
+    pub(crate) fn real_remedy(&self) -> Text {
         match matches!(self, Refusal::V2Entry { .. }) {
             true => text!(
                 "Start it on 3.5 without --enable-v2 and with --snapshot-count=1, so that a snapshot replaces the entry."

@@ -14,7 +14,7 @@ impl EtcdServer {
     ///
     /// # Errors
     /// The reason why that process would end.
-    pub fn try_start(
+    pub(crate) fn try_start(
         config: &ServerConfig,
         files: &BTreeMap<String, Vec<u8>>,
     ) -> Result<EtcdServer, Fatal> {

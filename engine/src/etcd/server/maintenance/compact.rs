@@ -11,7 +11,7 @@ use crate::{
 
 /// The compactions that are under way.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct CompactionLoop {
+pub(crate) struct CompactionLoop {
     /// Timer for the next batch of rows.
     timer: Option<TimerToken>,
     /// The requests that are waiting for a compaction: its revision, the caller, and the answer.

@@ -13,7 +13,7 @@ use std::hash::{Hash, Hasher};
 /// The time of the last heartbeat to each receiver (etcd `TimeoutDetector`). Only a warning depends on these times, so the hash
 /// of the state doesn't include them.
 #[derive(Clone, Debug)]
-pub struct TimeoutDetector {
+pub(crate) struct TimeoutDetector {
     /// Twice the heartbeat interval.
     max: Time,
     records: SmallMap<NodeId, Time>,

@@ -84,7 +84,7 @@ impl Round {
 }
 
 impl CorruptionChecker {
-    pub fn new(upkeep: &Upkeep) -> CorruptionChecker {
+    pub(crate) fn new(upkeep: &Upkeep) -> CorruptionChecker {
         CorruptionChecker {
             is_initial_on: upkeep.initial_corrupt_check,
             periodic: upkeep.corrupt_check_time,
@@ -105,7 +105,7 @@ impl CorruptionChecker {
     }
 
     /// Starts the checks. Returns true if the member has to wait for the initial one before it's published.
-    pub fn start(&mut self, cx: &mut Cx<'_>, applied: &Applied) -> bool {
+    pub(crate) fn start(&mut self, cx: &mut Cx<'_>, applied: &Applied) -> bool {
         self.check_later(cx, HashCheck::Periodic);
         self.check_later(cx, HashCheck::Compaction);
         let waits = self.is_initial_on && applied.consistent.index > 0;
@@ -116,7 +116,13 @@ impl CorruptionChecker {
     }
 
     /// Asks the other members for their hashes.
-    pub fn begin(&mut self, cx: &mut Cx<'_>, applied: &Applied, is_leader: bool, check: HashCheck) {
+    pub(crate) fn begin(
+        &mut self,
+        cx: &mut Cx<'_>,
+        applied: &Applied,
+        is_leader: bool,
+        check: HashCheck,
+    ) {
         let store = &applied.store;
         let is_new = |hash: &KeyHash| hash.revision > self.checked_revision;
         let ours = match check {
@@ -146,7 +152,7 @@ impl CorruptionChecker {
     }
 
     /// Compares a peer's hash with this member's. Hashes only count if both members have compacted up to the same revision.
-    pub fn answered(
+    pub(crate) fn answered(
         &mut self,
         cx: &mut Cx<'_>,
         applied: &Applied,
@@ -178,7 +184,7 @@ impl CorruptionChecker {
     }
 
     /// Stops waiting for a peer whose process is down.
-    pub fn unreachable(&mut self, cx: &mut Cx<'_>, peer: NodeId) {
+    pub(crate) fn unreachable(&mut self, cx: &mut Cx<'_>, peer: NodeId) {
         for round in self.rounds.iter_mut().filter(|round| round.waiting.contains(&peer)) {
             round.waiting.retain(|id| *id != peer);
             round.trace_missing(cx, peer);

@@ -58,7 +58,7 @@ struct NewFile {
 
 impl Defrag {
     /// Returns true while a defragmentation pauses the member.
-    pub fn is_under_way(&self) -> bool {
+    pub(crate) fn is_under_way(&self) -> bool {
         self.new.is_some()
     }
 

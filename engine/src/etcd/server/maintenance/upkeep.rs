@@ -74,7 +74,7 @@ impl AutoCompaction {
 
 /// The compaction loop of one process.
 #[derive(Clone, Default, PartialEq, Hash, Debug)]
-pub struct Compactor {
+pub(crate) struct Compactor {
     mode: AutoCompaction,
     timer: Option<TimerToken>,
     /// The revision at each check. The first one is as old as the period.

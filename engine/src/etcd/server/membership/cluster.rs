@@ -45,7 +45,7 @@ pub struct Started {
 
 impl Started {
     /// Returns true if the started members form a quorum.
-    pub fn is_enough(self) -> bool {
+    pub(crate) fn is_enough(self) -> bool {
         self.started >= self.quorum
     }
 }
@@ -77,7 +77,7 @@ impl MemberChange {
     }
 
     /// Returns the ID of the member that changes.
-    pub fn member(&self) -> NodeId {
+    pub(crate) fn member(&self) -> NodeId {
         match self {
             MemberChange::Added(member) | MemberChange::Updated(member) => member.id,
             MemberChange::Promoted(id) | MemberChange::Removed(id) => *id,
@@ -87,7 +87,7 @@ impl MemberChange {
 
 impl Cluster {
     /// Creates a cluster from the members in a snapshot.
-    pub fn from_members(
+    pub(crate) fn from_members(
         members: impl IntoIterator<Item = Member>,
         removed: impl IntoIterator<Item = NodeId>,
         version: Option<ClusterVersion>,
@@ -97,7 +97,11 @@ impl Cluster {
     }
 
     /// Checks that a change still makes sense (etcd `ValidateConfigurationChange`).
-    pub fn validate(&self, change: &MemberChange, max_learners: u64) -> Result<(), RpcError> {
+    pub(crate) fn validate(
+        &self,
+        change: &MemberChange,
+        max_learners: u64,
+    ) -> Result<(), RpcError> {
         use MemberChange::{Added, Promoted, Removed, Updated};
         let id = change.member();
         if self.removed.contains(&id) {
@@ -124,7 +128,7 @@ impl Cluster {
     }
 
     /// Applies a change that has been validated.
-    pub fn carry_out(&mut self, change: MemberChange) {
+    pub(crate) fn carry_out(&mut self, change: MemberChange) {
         match change {
             MemberChange::Added(member) => {
                 self.members.insert(member.id, member);
@@ -148,7 +152,7 @@ impl Cluster {
 
     /// Updates the members after a change of several members at once. Raft's configuration decides who is a member, and `new`
     /// describes the members that join. The outgoing voters of a joint configuration stay members until it's left.
-    pub fn follow(&mut self, state: &ConfState, new: &[Member]) {
+    pub(crate) fn follow(&mut self, state: &ConfState, new: &[Member]) {
         let voters = state.voters.iter().chain(&state.voters_outgoing);
         let all: SmallSet<NodeId> = voters.chain(&state.learners).copied().collect();
         let gone: Vec<NodeId> =
@@ -164,7 +168,7 @@ impl Cluster {
     }
 
     /// Sets the name and client addresses that a member has published.
-    pub fn set_attributes(&mut self, id: NodeId, name: String, client_urls: Vec<String>) {
+    pub(crate) fn set_attributes(&mut self, id: NodeId, name: String, client_urls: Vec<String>) {
         if let Some(member) = self.members.get_mut(&id) {
             (member.name, member.client_urls) = (name, client_urls);
         }
@@ -180,7 +184,7 @@ impl Cluster {
     }
 
     /// Returns the target of the downgrade that is under way.
-    pub fn downgrade(&self) -> Option<ClusterVersion> {
+    pub(crate) fn downgrade(&self) -> Option<ClusterVersion> {
         self.downgrade
     }
 
@@ -189,12 +193,12 @@ impl Cluster {
     }
 
     /// Returns the IDs of the learners.
-    pub fn learners(&self) -> Vec<NodeId> {
+    pub(crate) fn learners(&self) -> Vec<NodeId> {
         self.members().filter(|member| member.is_learner).map(|member| member.id).collect()
     }
 
     /// Describes the whole cluster on one line, as Go prints it in an error.
-    pub fn described(&self, id: u64) -> String {
+    pub(crate) fn described(&self, id: u64) -> String {
         let members = self.members().map(|member| {
             format!(
                 "&{{ID:{:x} RaftAttributes:{{PeerURLs:[{}] IsLearner:{}}} Attributes:{{Name:{} ClientURLs:[{}]}}}}",
@@ -222,7 +226,7 @@ impl Cluster {
     }
 
     /// Returns the IDs of removed members in ascending order. These IDs never come back.
-    pub fn removed(&self) -> impl ExactSizeIterator<Item = NodeId> {
+    pub(crate) fn removed(&self) -> impl ExactSizeIterator<Item = NodeId> {
         self.removed.iter().copied()
     }
 
@@ -237,13 +241,13 @@ impl Cluster {
     }
 
     /// Returns the voting members in ascending order of their IDs.
-    pub fn voting_members(&self) -> impl Iterator<Item = &Member> {
+    pub(crate) fn voting_members(&self) -> impl Iterator<Item = &Member> {
         self.members().filter(|member| !member.is_learner)
     }
 
     /// Counts the started members against the quorum that the cluster would have with one more voter (etcd
     /// `IsReadyToAddVotingMember`). A one-member cluster may always add a second member.
-    pub fn ready_to_add(&self) -> Started {
+    pub(crate) fn ready_to_add(&self) -> Started {
         let counted = self.started(0, 1, None);
         if counted.started == 1 && self.voting_members().count() == 1 {
             return Started { quorum: 1, ..counted };
@@ -252,12 +256,12 @@ impl Cluster {
     }
 
     /// Does the same for the cluster without one of its voters (etcd `IsReadyToRemoveVotingMember`).
-    pub fn ready_to_remove(&self, id: NodeId) -> Started {
+    pub(crate) fn ready_to_remove(&self, id: NodeId) -> Started {
         self.started(0, 0, Some(id))
     }
 
     /// Does the same with a started learner as an additional voter (etcd `IsReadyToPromoteMember`).
-    pub fn ready_to_promote(&self) -> Started {
+    pub(crate) fn ready_to_promote(&self) -> Started {
         self.started(1, 1, None)
     }
 

@@ -75,7 +75,7 @@ pub struct MemberAttributes {
 
 impl ClusterRequest {
     /// Returns the entry's data.
-    pub fn encode(&self) -> Bytes {
+    pub(crate) fn encode(&self) -> Bytes {
         let Some((number, _, request)) = self.as_v3() else { return self.encode_v2() };
         let mut out = Vec::new();
         let header = RequestHeader { id: self.id, ..RequestHeader::default() };
@@ -85,7 +85,7 @@ impl ClusterRequest {
     }
 
     /// Returns the number, the name and the content of the field in `InternalRaftRequest`, unless this is a v2 request.
-    pub fn as_v3(&self) -> Option<(u32, &'static str, Box<dyn Message>)> {
+    pub(crate) fn as_v3(&self) -> Option<(u32, &'static str, Box<dyn Message>)> {
         Some(match self.change.clone() {
             _ if self.is_v2 => return None,
             ClusterChange::Attributes(MemberAttributes { member, name, client_urls }) => {
@@ -106,7 +106,7 @@ impl ClusterRequest {
     }
 
     /// Returns the method, the path and the value of the request to the v2 store.
-    pub fn as_v2(&self) -> (&str, String, String) {
+    pub(crate) fn as_v2(&self) -> (&str, String, String) {
         match &self.change {
             ClusterChange::Attributes(own) => (PUT, own.path(), own.value()),
             ClusterChange::Version(version) => (PUT, VERSION.into(), version.semver()),
@@ -133,7 +133,7 @@ impl ClusterRequest {
     ///
     /// # Errors
     /// [`WireError`] if the data isn't protobuf.
-    pub fn decode(data: &[u8]) -> Result<Option<ClusterRequest>, WireError> {
+    pub(crate) fn decode(data: &[u8]) -> Result<Option<ClusterRequest>, WireError> {
         let mut id = 0;
         let (mut method, mut path, mut value): (&[u8], &[u8], &[u8]) = (&[], &[], &[]);
         for field in Fields::new(data) {
@@ -155,7 +155,7 @@ impl ClusterRequest {
     ///
     /// # Errors
     /// [`WireError`] if the data isn't protobuf.
-    pub fn decode_v3(data: &[u8]) -> Result<Option<ClusterRequest>, WireError> {
+    pub(crate) fn decode_v3(data: &[u8]) -> Result<Option<ClusterRequest>, WireError> {
         let (mut id, mut change) = (0, None);
         for field in Fields::new(data) {
             match field? {
@@ -185,12 +185,12 @@ impl ClusterRequest {
 
 impl MemberAttributes {
     /// Returns the path where the old store kept a member's attributes (`membership.MemberAttributesStorePath`).
-    pub fn path(&self) -> String {
+    pub(crate) fn path(&self) -> String {
         path_of(self.member)
     }
 
     /// Returns the value at that path, as JSON.
-    pub fn value(&self) -> String {
+    pub(crate) fn value(&self) -> String {
         attributes_json(&self.name, &self.client_urls)
     }
 }

@@ -17,7 +17,7 @@ pub(crate) struct LeaderMoves(Vec<(Waiter, NodeId)>);
 
 impl LeaderMoves {
     /// Transfers the leadership, and answers once the transfer is complete.
-    pub fn begin(
+    pub(crate) fn begin(
         &mut self,
         cx: &mut Cx<'_>,
         (cluster, node): (&Cluster, &mut RawNode),
@@ -39,7 +39,7 @@ impl LeaderMoves {
     }
 
     /// Answers the clients whose leader transfer is complete. Like etcd, the server checks once per tick.
-    pub fn check(&mut self, cx: &mut Cx<'_>, lead: NodeId) {
+    pub(crate) fn check(&mut self, cx: &mut Cx<'_>, lead: NodeId) {
         for (waiter, _) in self.0.extract_if(.., |(_, target)| *target == lead) {
             let took = cx.now.since(waiter.since);
             cx.trace(|| trace::Leader::LeaderMoved { to: lead, done: true, took });
@@ -49,7 +49,7 @@ impl LeaderMoves {
     }
 
     /// Ends the wait of a client. Returns `None` if the waiter isn't here.
-    pub fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
+    pub(crate) fn give_up(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
         let (waiter, to) = self.0.extract_if(.., |(waiter, _)| why.is_for(waiter)).next()?;
         if let GiveUp::TimedOut(_) = why {
             let took = cx.now.since(waiter.since);

@@ -53,7 +53,7 @@ impl Member {
 
     /// Creates a member that is being added and hasn't published its name yet (etcd `NewMember`). Its ID depends on the current
     /// second, so the same addresses give a different member later.
-    pub fn added(peer_urls: Vec<String>, is_learner: bool, now: Time) -> Member {
+    pub(crate) fn added(peer_urls: Vec<String>, is_learner: bool, now: Time) -> Member {
         let second = EPOCH + now.us() / 1_000_000;
         let id = id_of(&peer_urls, "", Some(second));
         Member { id, peer_urls, is_learner, ..Member::default() }
@@ -70,7 +70,7 @@ impl Member {
     }
 
     /// Returns the whole member as JSON (`membership.Member`), as stored in the bucket `members`.
-    pub fn to_json(&self) -> String {
+    pub(crate) fn to_json(&self) -> String {
         let mut object = Object::default();
         object.raw("id", &self.id.to_string());
         self.raft_fields(&mut object);
@@ -80,7 +80,7 @@ impl Member {
 
     /// Returns the JSON for the change that adds the member. It has no client addresses, because the member publishes them itself
     /// later.
-    pub fn change_json(&self) -> String {
+    pub(crate) fn change_json(&self) -> String {
         Member { client_urls: Vec::new(), ..self.clone() }.to_json()
     }
 
@@ -106,7 +106,7 @@ impl Member {
     ///
     /// # Errors
     /// [`JsonError`] if the text isn't JSON. Missing fields get their default values.
-    pub fn from_json(text: &[u8]) -> Result<(Member, bool), JsonError> {
+    pub(crate) fn from_json(text: &[u8]) -> Result<(Member, bool), JsonError> {
         Ok(Member::from_value(&Json::parse(text)?))
     }
 
@@ -127,7 +127,7 @@ impl Member {
     }
 
     /// Returns the JSON for a change of several members at once.
-    pub fn list_json(members: &[Member]) -> String {
+    pub(crate) fn list_json(members: &[Member]) -> String {
         let all: Vec<String> = members.iter().map(Member::change_json).collect();
         format!("{{\"members\":[{}]}}", all.join(","))
     }

@@ -26,7 +26,7 @@ use crate::{
 
 impl Applied {
     /// Reads the members at a start, or after a snapshot from the leader (`RaftCluster.Recover`). `v2` is the snapshot's v2 store.
-    pub fn recover_members(
+    pub(crate) fn recover_members(
         &mut self,
         release: &Release,
         mut v2: Cluster,
@@ -45,7 +45,7 @@ impl Applied {
     }
 
     /// Traces the members that have just been read.
-    pub fn trace_members(&self, release: &Release, then: Then, traces: &mut Sink<Trace>) {
+    pub(crate) fn trace_members(&self, release: &Release, then: Then, traces: &mut Sink<Trace>) {
         if self.cluster.members().next().is_some() {
             let (cluster, from_rows) =
                 (|| Box::new(self.cluster.clone()), release.reads_member_rows());
@@ -54,7 +54,7 @@ impl Applied {
     }
 
     /// Corrects the rows of learners that the v2 store knows as voters (`SyncLearnerPromotionIfNeeded`).
-    pub fn correct_learner_rows(&mut self, v2: &Cluster, traces: &mut Sink<Trace>) {
+    pub(crate) fn correct_learner_rows(&mut self, v2: &Cluster, traces: &mut Sink<Trace>) {
         for row in rows::read(self.store.backend()).members() {
             match v2.member(row.id) {
                 None => traces.push(|| Row::RowUnchecked { member: row.id }),
@@ -69,7 +69,7 @@ impl Applied {
     }
 
     /// Deletes the rows of members that the v2 store doesn't have (`CleanupZombieMembersIfNeeded`). Only late 3.5 releases do that.
-    pub fn remove_zombies(&mut self, cx: &mut Cx<'_>, after: &'static str) {
+    pub(crate) fn remove_zombies(&mut self, cx: &mut Cx<'_>, after: &'static str) {
         if !cx.release.rewrites_member_rows() || cx.release.reads_member_rows() {
             return;
         }
@@ -83,7 +83,7 @@ impl Applied {
     }
 
     /// Checks a change against the members as they were at its entry. 3.7 no longer knows them if it's replaying the entry.
-    pub fn validate(
+    pub(crate) fn validate(
         &self,
         cx: &Cx<'_>,
         change: &MemberChange,
@@ -95,7 +95,7 @@ impl Applied {
     }
 
     /// Carries out a valid change.
-    pub fn change_member(
+    pub(crate) fn change_member(
         &mut self,
         cx: &mut Cx<'_>,
         change: &MemberChange,
@@ -128,7 +128,13 @@ impl Applied {
     /// Follows raft's configuration after a change of several members at once.
     ///
     /// Only such a change can turn a voter into a learner. etcd has none, so no release would ever correct a row that misses it.
-    pub fn follow(&mut self, cx: &mut Cx<'_>, state: &ConfState, joining: &[Member], is_new: bool) {
+    pub(crate) fn follow(
+        &mut self,
+        cx: &mut Cx<'_>,
+        state: &ConfState,
+        joining: &[Member],
+        is_new: bool,
+    ) {
         let earlier = self.v2.clone();
         self.v2.iter_mut().for_each(|v2| v2.follow(state, joining));
         if !is_new && cx.release.reads_member_rows() {
@@ -163,7 +169,12 @@ impl Applied {
     }
 
     /// Records the name and the client addresses that a member has published (`UpdateAttributes`).
-    pub fn set_attributes(&mut self, cx: &mut Cx<'_>, attributes: MemberAttributes, is_new: bool) {
+    pub(crate) fn set_attributes(
+        &mut self,
+        cx: &mut Cx<'_>,
+        attributes: MemberAttributes,
+        is_new: bool,
+    ) {
         let MemberAttributes { member, name, client_urls } = attributes;
         if self.cluster.member(member).is_none() && self.cluster.is_removed(member) {
             return cx.trace(|| Row::AttributesSkipped { member });

@@ -5,10 +5,10 @@
 //! (`--strict-reconfig-check`): enough members must have started, and this member must have been connected to them for
 //! [`HEALTH_INTERVAL`]. Left out: permissions.
 
-pub mod cluster;
+pub(crate) mod cluster;
 pub(crate) mod cluster_request;
 pub(crate) mod leader_move;
-pub mod member;
+pub(crate) mod member;
 pub(crate) mod member_stores;
 pub mod rows;
 pub(crate) mod server_proposals;
@@ -51,7 +51,7 @@ pub(super) struct Membership {
 
 impl Membership {
     /// Takes the transport's report about the peers.
-    pub fn connections_changed(
+    pub(crate) fn connections_changed(
         &mut self,
         since: SmallMap<NodeId, Connection>,
         refused: SmallSet<NodeId>,
@@ -60,11 +60,11 @@ impl Membership {
     }
 
     /// Returns true if this member was removed long enough ago to stop.
-    pub fn must_stop(&self, now: Time) -> bool {
+    pub(crate) fn must_stop(&self, now: Time) -> bool {
         self.removed_at.is_some_and(|at| now.since(at) >= STOP_DELAY)
     }
 
-    pub fn has_connection(&self, peer: NodeId) -> bool {
+    pub(crate) fn has_connection(&self, peer: NodeId) -> bool {
         self.connections.contains_key(&peer)
     }
 
@@ -74,7 +74,7 @@ impl Membership {
     }
 
     /// Returns true if a proposal from `since` could reach the leader. The leader itself needs a quorum.
-    pub fn reaches_leader(
+    pub(crate) fn reaches_leader(
         &self,
         cx: &Cx<'_>,
         cluster: &Cluster,
@@ -99,13 +99,13 @@ impl Membership {
     }
 
     /// Returns the voter that has been connected for the longest time (`longestConnected`).
-    pub fn longest_connected(&self, cluster: &Cluster) -> Option<NodeId> {
+    pub(crate) fn longest_connected(&self, cluster: &Cluster) -> Option<NodeId> {
         let since = |member: &Member| Some((self.connections.get(&member.id)?.since, member.id));
         cluster.voting_members().filter_map(since).min().map(|(_, id)| id)
     }
 
     /// Returns the change that adds a member (etcd `mayAddMember`). It comes before the new member's process starts.
-    pub fn add(
+    pub(crate) fn add(
         &self,
         cx: &mut Cx<'_>,
         cluster: &Cluster,
@@ -129,7 +129,7 @@ impl Membership {
     }
 
     /// Returns the change that removes a member for good (etcd `mayRemoveMember`).
-    pub fn remove(
+    pub(crate) fn remove(
         &self,
         cx: &mut Cx<'_>,
         cluster: &Cluster,
@@ -168,7 +168,7 @@ impl Membership {
 
     /// Applies the change at `index`, and returns the answer for the client. `has_client` is true if it is waiting here. If
     /// the change is no longer valid, raft gets it with the member ID `NONE`, so that it accepts the next change.
-    pub fn apply(
+    pub(crate) fn apply(
         &mut self,
         cx: &mut Cx<'_>,
         (applied, node): (&mut Applied, &mut RawNode),
@@ -221,7 +221,7 @@ impl Membership {
 
     /// Applies a change of several members. If raft can't apply it, or if it would bring back a removed member, every member
     /// ignores it.
-    pub fn apply_joint(
+    pub(crate) fn apply_joint(
         &mut self,
         cx: &mut Cx<'_>,
         (applied, node): (&mut Applied, &mut RawNode),
@@ -260,7 +260,7 @@ impl Membership {
     }
 
     /// Asks all members for their releases. Returns the answers, and the members that don't answer (`getMembersVersions`).
-    pub fn ask_releases(
+    pub(crate) fn ask_releases(
         &self,
         cx: &Cx<'_>,
         cluster: &Cluster,

@@ -74,12 +74,12 @@ pub(super) fn save_downgrade(backend: &mut Backend, target: Option<ClusterVersio
 }
 
 /// Returns the version of the database's format (`UnsafeDetectSchemaVersion`).
-pub fn storage_version(backend: &Backend) -> ClusterVersion {
+pub(crate) fn storage_version(backend: &Backend) -> ClusterVersion {
     version(backend, Bucket::Meta, STORAGE_VERSION).unwrap_or(ClusterVersion::V3_5)
 }
 
 /// Converts the database to another format. The row with the version is the only difference between the formats.
-pub fn save_storage_version(backend: &mut Backend, version: ClusterVersion) {
+pub(crate) fn save_storage_version(backend: &mut Backend, version: ClusterVersion) {
     match version > ClusterVersion::V3_5 {
         true => put(backend, Bucket::Meta, STORAGE_VERSION, &version.semver()),
         false => backend.delete(Bucket::Meta, STORAGE_VERSION.as_bytes()),

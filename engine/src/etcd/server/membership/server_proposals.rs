@@ -46,7 +46,7 @@ pub enum ServerRequest {
 
 /// A server's own proposal that is under way.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct ServerProposal {
+pub(crate) struct ServerProposal {
     pub own: ServerRequest,
     pub since: Time,
     timer: TimerToken,
@@ -65,7 +65,7 @@ pub(crate) struct ServerProposals {
 
 impl ServerProposals {
     /// Removes a proposal, stops its timer and returns it.
-    pub fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ServerProposal> {
+    pub(crate) fn end(&mut self, cx: &mut Cx<'_>, request_id: u64) -> Option<ServerProposal> {
         let own = self.waiting.remove(&request_id)?;
         cx.stop_timer(Some(own.timer));
         own.refused.into_iter().for_each(|to| cx.answer(to, Err(RpcError::NoSpace)));
@@ -73,14 +73,14 @@ impl ServerProposals {
     }
 
     /// Keeps a request until this process serves clients.
-    pub fn keep_early(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: Request) {
+    pub(crate) fn keep_early(&mut self, cx: &mut Cx<'_>, to: ReplyTo, request: Request) {
         cx.trace(|| trace::Publish::NotReadyToServe);
         self.early.push((cx.wait(to, None), request));
     }
 
     /// Drops an early request. Etcd's listener hasn't accepted its connection yet, so there's no one to answer. Returns `None` if
     /// the waiter isn't here.
-    pub fn give_up_early(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
+    pub(crate) fn give_up_early(&mut self, cx: &mut Cx<'_>, why: GiveUp) -> Option<()> {
         let (waiter, _) = self.early.extract_if(.., |(waiter, _)| why.is_for(waiter)).next()?;
         if let GiveUp::Cancelled(..) = why {
             waiter.end(cx);
@@ -89,7 +89,7 @@ impl ServerProposals {
     }
 
     /// Returns what a proposal is for, if it's one of the server's own.
-    pub fn get(&self, request_id: u64) -> Option<ServerRequest> {
+    pub(crate) fn get(&self, request_id: u64) -> Option<ServerRequest> {
         Some(self.waiting.get(&request_id)?.own)
     }
 }
@@ -246,7 +246,7 @@ impl EtcdServer {
     }
 
     /// Returns the server's own proposals, by request ID.
-    pub fn own_proposals(&self) -> &BTreeMap<u64, ServerProposal> {
+    pub(crate) fn own_proposals(&self) -> &BTreeMap<u64, ServerProposal> {
         &self.own.waiting
     }
 

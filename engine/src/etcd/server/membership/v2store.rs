@@ -91,7 +91,7 @@ pub(crate) fn has_keys(text: &[u8]) -> bool {
 /// Returns the text with another cluster version in it, or `None` if it has no version or already has this one. Everything else
 /// stays the same, even parts that are unknown here. This works because Go writes a node's path before its value, and escapes
 /// every quote inside a text.
-pub fn with_version(
+pub(crate) fn with_version(
     text: &str,
     change: impl FnOnce(ClusterVersion) -> ClusterVersion,
 ) -> Option<String> {

@@ -36,7 +36,7 @@ pub(crate) struct Versions {
 
 impl Versions {
     /// Schedules the next check of the members' versions, instead of any earlier one.
-    pub fn check_later(&mut self, cx: &mut Cx<'_>, after: Time) {
+    pub(crate) fn check_later(&mut self, cx: &mut Cx<'_>, after: Time) {
         cx.stop_timer(self.timer);
         self.timer = Some(cx.set_timer(Timer::MonitorVersions, after));
     }
@@ -203,9 +203,9 @@ fn next_version(
 }
 
 impl DowngradeRequest {
-    pub const VALIDATE: i32 = 0;
-    pub const ENABLE: i32 = 1;
-    pub const CANCEL: i32 = 2;
+    pub(crate) const VALIDATE: i32 = 0;
+    pub(crate) const ENABLE: i32 = 1;
+    pub(crate) const CANCEL: i32 = 2;
 
     /// Returns the version to go back to; `None` for a cancellation (`convertToClusterVersion`).
     pub(crate) fn target(&self) -> Result<Option<ClusterVersion>, RpcError> {

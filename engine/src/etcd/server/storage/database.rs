@@ -198,8 +198,8 @@ fn write_page(offset: u64, data: &Bytes) -> DiskOp {
 }
 
 /// Etcd's `--backend-batch-interval`.
-pub const BATCH_INTERVAL: Time = Time::from_ms(100);
+pub(crate) const BATCH_INTERVAL: Time = Time::from_ms(100);
 /// Etcd's `--backend-batch-limit`.
-pub const BATCH_LIMIT: usize = 10_000;
+pub(crate) const BATCH_LIMIT: usize = 10_000;
 /// Etcd's `--experimental-warning-apply-duration`.
-pub const WARNING_APPLY_DURATION: Time = Time::from_ms(100);
+pub(crate) const WARNING_APPLY_DURATION: Time = Time::from_ms(100);

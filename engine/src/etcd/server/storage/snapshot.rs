@@ -48,7 +48,7 @@ pub struct Snapshots {
 
 /// A snapshot that is being written.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Saving {
+pub(crate) struct Saving {
     record: wal::Snapshot,
     path: String,
     step: SnapshotStage,

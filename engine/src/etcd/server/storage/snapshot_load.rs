@@ -32,7 +32,7 @@ pub(crate) struct Loaded {
 
 impl Loaded {
     /// Describes these files for the trace of a start. `v2` is the snapshot's v2 store.
-    pub fn stored(&self, release: &Release, v2: Option<&Cluster>) -> trace::Stored {
+    pub(crate) fn stored(&self, release: &Release, v2: Option<&Cluster>) -> trace::Stored {
         let rows = release.reads_member_rows().then(|| rows::read(&self.backend));
         trace::Stored {
             snapshot: self.snapshot.as_ref().map_or(0, |snapshot| snapshot.metadata.index),

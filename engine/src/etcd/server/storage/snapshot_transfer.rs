@@ -48,7 +48,7 @@ pub struct Transfers {
 
 /// A snapshot that was sent.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Sent {
+pub(crate) struct Sent {
     pub index: Index,
     pub since: Time,
     /// The size of its database in bytes.
@@ -65,12 +65,12 @@ struct Incoming {
 
 impl Transfers {
     /// Returns the sent snapshots that still prevent the compaction of the log.
-    pub fn in_flight(&self) -> impl Iterator<Item = (NodeId, Sent)> + '_ {
+    pub(crate) fn in_flight(&self) -> impl Iterator<Item = (NodeId, Sent)> + '_ {
         self.sent.iter().map(|(to, sent)| (*to, *sent))
     }
 
     /// Returns true while a received snapshot is being written.
-    pub fn is_receiving(&self) -> bool {
+    pub(crate) fn is_receiving(&self) -> bool {
         !self.incoming.is_empty()
     }
 
@@ -272,7 +272,7 @@ pub(super) fn no_database() -> String {
 
 /// Returns how long a snapshot of this size takes, in addition to the latency. A link carries 1 MB per second, which is slow
 /// enough to watch.
-pub fn snapshot_time(bytes: u64) -> Time {
+pub(crate) fn snapshot_time(bytes: u64) -> Time {
     Time(bytes)
 }
 

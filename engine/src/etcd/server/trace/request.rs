@@ -24,7 +24,7 @@ pub enum TimeoutReason {
 
 impl TimeoutReason {
     /// Returns the error for the client.
-    pub fn error(self) -> RpcError {
+    pub(crate) fn error(self) -> RpcError {
         match self {
             TimeoutReason::Unknown => RpcError::Timeout,
             TimeoutReason::LeaderFailed { .. } => RpcError::TimeoutDueToLeaderFail,

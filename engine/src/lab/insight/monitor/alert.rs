@@ -42,7 +42,7 @@ impl Finding {
     }
 
     /// Returns how long the condition must hold before the rule fires.
-    pub fn delay(&self) -> Time {
+    pub(crate) fn delay(&self) -> Time {
         let is_longer = self.rule == AlertRule::MembersDown && self.release.has_alerts_of_3_6();
         if is_longer { super::minutes(20) } else { self.rule.delay(self.is_critical) }
     }

@@ -11,8 +11,9 @@ mod tally;
 mod target;
 
 pub use alert::{Alert, Finding, Subject};
-pub use rule::{AlertRule, method_is_stream};
-pub use series::{Counters, Histogram, Series};
+pub use rule::AlertRule;
+pub(crate) use rule::method_is_stream;
+pub(crate) use series::{Counters, Histogram, Series};
 
 use crate::{
     base::{MachineId, NOWHERE, Name, SmallMap, Time, stable_sort::Order},
@@ -29,7 +30,7 @@ use crate::{
 use target::Target;
 
 /// Returns the time that stands for this many minutes of a rule.
-pub const fn minutes(count: u64) -> Time {
+pub(crate) const fn minutes(count: u64) -> Time {
     Time::from_ms(count * 1000)
 }
 
@@ -126,7 +127,7 @@ impl Monitor {
     }
 
     /// Returns what a member's process has counted, up to the last moment that was read.
-    pub fn counters(&self, member: MachineId) -> Option<&Counters> {
+    pub(crate) fn counters(&self, member: MachineId) -> Option<&Counters> {
         self.targets.get(&member).map(|target| &target.totals)
     }
 

@@ -51,7 +51,7 @@ impl AlertRule {
     };
 
     /// Returns the rule's name in 3.5. [`Finding::name`] knows the later one.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             AlertRule::InsufficientMembers => "etcdInsufficientMembers",
             AlertRule::MembersDown => "etcdMembersDown",
@@ -70,7 +70,7 @@ impl AlertRule {
     }
 
     /// Returns how long the condition must hold before the rule of 3.5 fires: its `for`.
-    pub fn delay(self, is_critical: bool) -> Time {
+    pub(crate) fn delay(self, is_critical: bool) -> Time {
         use AlertRule::*;
         minutes(match self {
             NoLeader => 1,
@@ -185,7 +185,7 @@ fn durations(target: &Target, release: &Release, report: Report) {
 }
 
 /// Returns true if the gRPC method with this name isn't unary.
-pub fn method_is_stream(name: &str) -> bool {
+pub(crate) fn method_is_stream(name: &str) -> bool {
     matches!(name, "Watch" | "LeaseKeepAlive" | "Snapshot" | "RangeStream")
 }
 

@@ -8,7 +8,7 @@ use crate::{
 
 /// One counter or histogram of a member, with its labels.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Series {
+pub(crate) enum Series {
     WalFsync,
     BackendCommit,
     /// The round trips to this peer.
@@ -27,7 +27,7 @@ pub enum Series {
 
 impl Series {
     /// Returns the upper bounds of a histogram's buckets in microseconds, without `+Inf`. A counter has none.
-    pub fn bounds(self) -> &'static [u64] {
+    pub(crate) fn bounds(self) -> &'static [u64] {
         match self {
             Series::WalFsync | Series::BackendCommit => &DISK_BOUNDS,
             Series::RoundTrip(_) => &PEER_BOUNDS,
@@ -44,7 +44,7 @@ impl Series {
 
 /// The observations of one series. A counter is a histogram with one bucket.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Histogram {
+pub(crate) struct Histogram {
     /// Each observation is in one bucket only. `/metrics` adds the buckets up.
     pub buckets: [u64; PEER_BOUNDS.len() + 1],
     pub sum: Time,
@@ -54,14 +54,14 @@ pub struct Histogram {
 
 impl Histogram {
     /// Returns a histogram with one observation.
-    pub fn single(bounds: &[u64], took: Time, moment: MomentId) -> Histogram {
+    pub(crate) fn single(bounds: &[u64], took: Time, moment: MomentId) -> Histogram {
         let mut one = Histogram { sum: took, longest: Some((took, moment)), ..Default::default() };
         one.buckets[bounds.partition_point(|bound| *bound < took.us())] = 1;
         one
     }
 
     /// Adds later observations.
-    pub fn add(&mut self, later: &Histogram) {
+    pub(crate) fn add(&mut self, later: &Histogram) {
         self.buckets.iter_mut().zip(later.buckets).for_each(|(bucket, more)| *bucket += more);
         self.sum = self.sum + later.sum;
         if later.longest.map(|(took, _)| took) > self.longest.map(|(took, _)| took) {
@@ -70,18 +70,18 @@ impl Histogram {
     }
 
     /// Returns the number of observations.
-    pub fn count(&self) -> u64 {
+    pub(crate) fn count(&self) -> u64 {
         self.buckets.iter().sum()
     }
 
     /// Returns the moment of the longest observation.
-    pub fn moment(&self) -> MomentId {
+    pub(crate) fn moment(&self) -> MomentId {
         self.longest.map_or(0, |(_, moment)| moment)
     }
 
     /// Estimates the 99th percentile. Like Prometheus, it assumes that a bucket's observations are spread evenly, and never returns
     /// more than the last bound.
-    pub fn p99(&self, bounds: &[u64]) -> Time {
+    pub(crate) fn p99(&self, bounds: &[u64]) -> Time {
         // ranks are in hundredths of an observation
         let (mut rank, mut lower) = (self.count() * 99, 0);
         if rank == 0 {
@@ -98,7 +98,7 @@ impl Histogram {
 }
 
 /// The series of a member that have observations.
-pub type Counters = SmallMap<Series, Histogram>;
+pub(crate) type Counters = SmallMap<Series, Histogram>;
 
 const DISK_BOUNDS: [u64; 14] = doubling(1000);
 const PEER_BOUNDS: [u64; 16] = doubling(100);

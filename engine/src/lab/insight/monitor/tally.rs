@@ -33,7 +33,7 @@ pub(super) struct Tally {
 impl Tally {
     /// Counts a decision of the process.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other decisions change no counter")]
-    pub fn read(&mut self, trace: &Trace) {
+    pub(crate) fn read(&mut self, trace: &Trace) {
         let deleting = self.deleting.take();
         match *trace {
             Trace::Mvcc(mvcc::Trace::CompactionFinished { deleted, .. }) => {
@@ -65,7 +65,7 @@ impl Tally {
     }
 
     /// Returns the counters with their names, without `etcd_`.
-    pub fn named(&self) -> Vec<(&'static str, u64)> {
+    pub(crate) fn named(&self) -> Vec<(&'static str, u64)> {
         vec![
             ("debugging_lease_granted_total", self.leases_granted),
             ("debugging_lease_renewed_total", self.leases_renewed),

@@ -48,12 +48,12 @@ pub(super) struct Target {
 
 impl Target {
     /// Returns true if the member answers a scrape.
-    pub fn is_up(&self) -> bool {
+    pub(crate) fn is_up(&self) -> bool {
         self.is_running && !self.is_paused
     }
 
     /// Counts one observation. For a counter, `took` is zero.
-    pub fn observe(&mut self, series: Series, took: Time, moment: MomentId) {
+    pub(crate) fn observe(&mut self, series: Series, took: Time, moment: MomentId) {
         let one = Histogram::single(series.bounds(), took, moment);
         if self.is_running {
             self.totals.get_or_default(series).add(&one);
@@ -63,7 +63,7 @@ impl Target {
 
     /// Reads a decision of this member.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other decisions change no metric")]
-    pub fn read(&mut self, what: &What, moment: MomentId) {
+    pub(crate) fn read(&mut self, what: &What, moment: MomentId) {
         match what {
             What::Server(Trace::Boot(_)) => {
                 self.totals.clear();
@@ -127,7 +127,7 @@ impl Target {
     }
 
     /// Ends an interval between two scrapes. The very first scrape has nothing to compare with, so it adds nothing.
-    pub fn scrape(&mut self, is_first: bool) {
+    pub(crate) fn scrape(&mut self, is_first: bool) {
         let fresh = std::mem::take(&mut self.fresh);
         self.scraped.push_back(if is_first { Counters::new() } else { fresh });
         if self.scraped.len() > scrapes(LONGEST_WINDOW) {
@@ -140,7 +140,7 @@ impl Target {
     }
 
     /// Returns what the wanted series gained within a window, like `increase()`.
-    pub fn increase(&self, window: Time, is_wanted: &dyn Fn(Series) -> bool) -> Counters {
+    pub(crate) fn increase(&self, window: Time, is_wanted: &dyn Fn(Series) -> bool) -> Counters {
         let mut gained = Counters::new();
         for scrape in self.scraped.iter().skip(self.scraped.len().saturating_sub(scrapes(window))) {
             for (series, histogram) in scrape.iter().filter(|(series, _)| is_wanted(**series)) {
@@ -151,12 +151,12 @@ impl Target {
     }
 
     /// Returns by how many bytes the database has grown within [`GROWTH_WINDOW`].
-    pub fn growth(&self) -> u64 {
+    pub(crate) fn growth(&self) -> u64 {
         self.size.saturating_sub(self.scraped_sizes.front().copied().unwrap_or_default())
     }
 
     /// Returns the size after another [`GROWTH_WINDOW`], by the straight line that fits the last one best (`predict_linear`).
-    pub fn predicted_size(&self) -> u64 {
+    pub(crate) fn predicted_size(&self) -> u64 {
         let count = self.scraped_sizes.len() as i128;
         // twice the distance from the middle, so that it's a whole number
         let place = |at: i128| 2 * at - (count - 1);

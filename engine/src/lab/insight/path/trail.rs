@@ -31,12 +31,12 @@ impl Sender {
     }
 
     /// Returns true if this decision ends the request.
-    pub fn ends_with(self, what: &What) -> bool {
+    pub(crate) fn ends_with(self, what: &What) -> bool {
         matches!(*what, What::Client(Client::RequestEnded { client, request, .. }) if self.is(client, request))
     }
 
     /// Returns what the request waits for, if it's still open.
-    pub fn waits(self, world: &World) -> Option<Answer> {
+    pub(crate) fn waits(self, world: &World) -> Option<Answer> {
         let client =
             world.client(self.client).filter(|it| it.requests.contains_key(&self.number))?;
         Some(read::waits(world, client, self.number))
@@ -54,36 +54,36 @@ pub(super) struct Trail<'a> {
 }
 
 impl<'a> Trail<'a> {
-    pub fn new(timeline: &'a Timeline, sent: MomentId) -> Trail<'a> {
+    pub(crate) fn new(timeline: &'a Timeline, sent: MomentId) -> Trail<'a> {
         Trail { timeline, sent, steps: Vec::new(), over: false }
     }
 
     /// Returns the moments after the start, at most `MOMENTS` of them. A path that takes longer isn't followed to its end.
-    pub fn moments(&self) -> impl Iterator<Item = (MomentId, &'a Moment)> + use<'a> {
+    pub(crate) fn moments(&self) -> impl Iterator<Item = (MomentId, &'a Moment)> + use<'a> {
         let (timeline, sent) = (self.timeline, self.sent);
         let end = timeline.head().min(sent + MOMENTS);
         (sent + 1..=end).map_while(move |id| Some((id, timeline.moment(id)?)))
     }
 
-    pub fn step(&mut self, moment: MomentId, since: Time, what: StepKind) {
+    pub(crate) fn step(&mut self, moment: MomentId, since: Time, what: StepKind) {
         let at = self.timeline.moment(moment).map_or(since, |moment| moment.at);
         let later = moment > self.timeline.cursor();
         self.steps.push(PathStep { moment, since: since.min(at), at, later, what });
     }
 
     /// Adds a step that has lasted since the last one ended.
-    pub fn after_last(&mut self, moment: MomentId, what: StepKind) {
+    pub(crate) fn after_last(&mut self, moment: MomentId, what: StepKind) {
         self.step(moment, self.before(), what);
     }
 
     /// Adds a step that has lasted since the cause of its moment, such as the flight of a message.
-    pub fn after_cause(&mut self, moment: MomentId, what: StepKind) {
+    pub(crate) fn after_cause(&mut self, moment: MomentId, what: StepKind) {
         let cause = self.timeline.moment(moment).map_or(moment, |moment| moment.cause);
         self.step(moment, self.at(cause), what);
     }
 
     /// Adds the step of a client that tries again or gives up at this moment. Returns true if it sends the request again.
-    pub fn timer(&mut self, id: MomentId, event: &Event, sender: Sender) -> bool {
+    pub(crate) fn timer(&mut self, id: MomentId, event: &Event, sender: Sender) -> bool {
         match *event {
             Event::Retry { client, request } if sender.is(client, request) => {
                 self.after_last(id, StepKind::Retried { client });
@@ -100,7 +100,7 @@ impl<'a> Trail<'a> {
     }
 
     /// Adds the step of a client that has waited for a connection and sends the request now. Returns true if it does.
-    pub fn connects(&mut self, id: MomentId, what: &What, sender: Sender) -> bool {
+    pub(crate) fn connects(&mut self, id: MomentId, what: &What, sender: Sender) -> bool {
         let What::Client(Client::RequestSent { client, request, member }) = *what else {
             return false;
         };
@@ -113,17 +113,17 @@ impl<'a> Trail<'a> {
     }
 
     /// Returns when the last step ended. Before the first step, returns when the request was sent.
-    pub fn before(&self) -> Time {
+    pub(crate) fn before(&self) -> Time {
         self.steps.last().map_or_else(|| self.at(self.sent), |step| step.at)
     }
 
     /// Returns the time of a moment.
-    pub fn at(&self, moment: MomentId) -> Time {
+    pub(crate) fn at(&self, moment: MomentId) -> Time {
         self.timeline.time_of(moment)
     }
 
     /// Returns the whole path. `waits` says why the path hasn't continued, if it's waiting at the playhead.
-    pub fn end(self, begun: Begun, round: Round, waits: Option<Answer>) -> Path {
+    pub(crate) fn end(self, begun: Begun, round: Round, waits: Option<Answer>) -> Path {
         let Begun { id, at: from, what } = begun;
         let last = self.steps.last().map_or(from, |step| step.at);
         let now = self.timeline.now();

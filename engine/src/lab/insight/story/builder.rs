@@ -20,14 +20,14 @@ pub(super) struct Builder<'a> {
 }
 
 impl<'a> Builder<'a> {
-    pub fn new(timeline: &'a Timeline, id: MomentId, member: MachineId) -> Builder<'a> {
+    pub(crate) fn new(timeline: &'a Timeline, id: MomentId, member: MachineId) -> Builder<'a> {
         let (focus, steps) = (Focus::default(), Vec::new());
         let story = Story { id, member, focus, steps, over: false, waits: None, fate: None };
         Builder { timeline, story, details: Vec::new() }
     }
 
     /// Adds a step with its title, its headline and its text.
-    pub fn step(&mut self, moment: MomentId, kind: Kind, words: [Text; 3]) -> &mut Step {
+    pub(crate) fn step(&mut self, moment: MomentId, kind: Kind, words: [Text; 3]) -> &mut Step {
         let [title, headline, text] = words;
         let at = self.timeline.time_of(moment);
         let (acks, details) = (Vec::new(), std::mem::take(&mut self.details));
@@ -36,13 +36,13 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds a step that is only its last detail.
-    pub fn other(&mut self, step: &PathStep) {
+    pub(crate) fn other(&mut self, step: &PathStep) {
         let words = [step.what.title(), step.what.title(), step.what.detail()];
         self.step(step.moment, Kind::Other, words);
     }
 
     /// Adds the steps that any request can have. Returns false if this isn't one of them.
-    pub fn of_any_request(&mut self, step: &PathStep) -> bool {
+    pub(crate) fn of_any_request(&mut self, step: &PathStep) -> bool {
         let (kind, words) = match &step.what {
             StepKind::Waits { member } | StepKind::NoLeader { member, .. } => (
                 Kind::Waits,
@@ -75,7 +75,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Makes details of a request's earlier attempts, and returns the steps of the last one. Only that one plays in this member.
-    pub fn last_attempt<'p>(&mut self, path: &'p Path) -> &'p [PathStep] {
+    pub(crate) fn last_attempt<'p>(&mut self, path: &'p Path) -> &'p [PathStep] {
         let arrived =
             path.steps.iter().rposition(|step| matches!(step.what, StepKind::Arrived { .. }));
         let (earlier, steps) = path.steps.split_at(arrived.unwrap_or(0));
@@ -84,7 +84,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the step in which a compaction has removed the revision that is wanted.
-    pub fn too_old(&mut self, moment: MomentId, revision: i64, compacted: i64) {
+    pub(crate) fn too_old(&mut self, moment: MomentId, revision: i64, compacted: i64) {
         let title = text!("Too old");
         let headline = text!("Revision {} is gone.", revision);
         let text = text!("A compaction has removed the history before revision {}.", compacted);
@@ -92,7 +92,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the step in which an error reaches the client. Returns false if the answer isn't an error.
-    pub fn failed(&mut self, moment: MomentId) -> bool {
+    pub(crate) fn failed(&mut self, moment: MomentId) -> bool {
         let mut traces = self.timeline.moment(moment).into_iter().flat_map(|it| &it.traces);
         let error = traces.find_map(|trace| {
 pick!(&trace.what, What::Client(Client::RequestEnded { error, .. }) => error.as_ref())?
@@ -104,38 +104,38 @@ pick!(&trace.what, What::Client(Client::RequestEnded { error, .. }) => error.as_
     }
 
     /// Returns true if the story has a step of this kind.
-    pub fn has(&self, kind: Kind) -> bool {
+    pub(crate) fn has(&self, kind: Kind) -> bool {
         self.moment_of(kind).is_some()
     }
 
     /// Returns the moment of the first step of this kind.
-    pub fn moment_of(&self, kind: Kind) -> Option<MomentId> {
+    pub(crate) fn moment_of(&self, kind: Kind) -> Option<MomentId> {
         self.story.steps.iter().find(|step| step.kind == kind).map(|step| step.moment)
     }
 
     /// Returns the decisions of all servers from a moment on, as far as a story can reach.
-    pub fn everywhere(&self, from: MomentId) -> Decisions<'a> {
+    pub(crate) fn everywhere(&self, from: MomentId) -> Decisions<'a> {
         let until = self.timeline.head().min(from.saturating_add(REACH));
         Decisions { timeline: self.timeline, member: None, moment: from, until, next: 0 }
     }
 
     /// Returns the decisions of the story's member from a moment on.
-    pub fn since(&self, from: MomentId) -> Decisions<'a> {
+    pub(crate) fn since(&self, from: MomentId) -> Decisions<'a> {
         Decisions { member: Some(self.story.member), ..self.everywhere(from) }
     }
 
     /// Returns the decisions of the story's member at one moment.
-    pub fn during(&self, moment: MomentId) -> Decisions<'a> {
+    pub(crate) fn during(&self, moment: MomentId) -> Decisions<'a> {
         Decisions { until: moment, ..self.since(moment) }
     }
 
     /// Returns the member's process as it was after a moment.
-    pub fn server_at(&self, moment: MomentId) -> Option<EtcdServer> {
+    pub(crate) fn server_at(&self, moment: MomentId) -> Option<EtcdServer> {
         self.timeline.world_at(moment).machine(self.story.member)?.server.clone()
     }
 
     /// Returns the story, with its steps in the order of time.
-    pub fn end(mut self) -> Story {
+    pub(crate) fn end(mut self) -> Story {
         if let Some(last) = self.details.last().filter(|_| self.story.steps.is_empty()).cloned() {
             self.other(&last);
         }

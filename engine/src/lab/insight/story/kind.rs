@@ -132,7 +132,7 @@ impl Kind {
         kebab(self.variant()).collect()
     }
 
-    pub fn is_name(name: &str) -> bool {
+    pub(crate) fn is_name(name: &str) -> bool {
         Kind::VARIANTS.iter().any(|variant| kebab(variant).eq(name.chars()))
     }
 }

@@ -121,7 +121,7 @@ impl Story {
     }
 
     /// Returns the story of a request, of events for watchers, or of a lease that expires.
-    pub fn of(timeline: &Timeline, begun: Begun) -> Story {
+    pub(crate) fn of(timeline: &Timeline, begun: Begun) -> Story {
         let path = path::follow(timeline, begun);
         let mut builder = Builder::new(timeline, path.id, path::member(timeline, &path));
         (builder.story.over, builder.story.waits) = (path.over, path.waits.clone());
@@ -141,7 +141,7 @@ impl Story {
     }
 
     /// Returns the newest story that has had a step of this [kind](Kind::name) by now, and the place of that step.
-    pub fn with_step(
+    pub(crate) fn with_step(
         timeline: &Timeline,
         kind: &str,
         member: Option<MachineId>,

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// Returns what keeps two members from exchanging messages, in either direction.
-pub fn stands_between(world: &World, from: NodeId, to: NodeId) -> Option<Missing> {
+pub(crate) fn stands_between(world: &World, from: NodeId, to: NodeId) -> Option<Missing> {
     match (world.machine_of(from), world.machine_of(to), world.server_of(to)) {
         (Some(a), Some(b), Some(_)) => blocks_link(world, Peer::Member(a), Peer::Member(b)),
         _ => Some(Missing::Down),
@@ -30,7 +30,7 @@ pub(super) fn blocks_link(world: &World, a: Peer, b: Peer) -> Option<Missing> {
 }
 
 /// Returns the milliseconds until such a message arrives, if one is in flight and won't be lost.
-pub fn on_the_way(
+pub(crate) fn on_the_way(
     world: &World,
     from: NodeId,
     to: NodeId,
@@ -53,12 +53,12 @@ pub(super) fn ms_until(world: &World, at: Time) -> u64 {
 }
 
 /// Returns true if a machine's clock ticks. It doesn't while the process is paused.
-pub fn ticks_at_all(machine: &Machine) -> bool {
+pub(crate) fn ticks_at_all(machine: &Machine) -> bool {
     !machine.is_paused() && machine.clock_per_mille != 0
 }
 
 /// Returns the milliseconds until a member's clock has ticked this often.
-pub fn ticks(world: &World, machine: &Machine, ticks: u32) -> u64 {
+pub(crate) fn ticks(world: &World, machine: &Machine, ticks: u32) -> u64 {
     // a tick that came during a disk write counts as soon as the write is done
     let fsync = machine.server.as_ref().and_then(|server| server.in_fsync());
     let ticks = ticks.saturating_sub(fsync.is_some_and(|fsync| fsync.tick).into());

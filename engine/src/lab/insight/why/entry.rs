@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Returns which voters have an entry, as far as the leader knows, and why the leader doesn't count the others.
-pub fn uncommitted(world: &World, leader: &EtcdServer, index: Index) -> Answer {
+pub(crate) fn uncommitted(world: &World, leader: &EtcdServer, index: Index) -> Answer {
     let raft = &leader.raft().raft;
     let voters = &raft.tracker.config.voters;
     let has = |id: NodeId| raft.tracker.get(id).is_some_and(|pr| pr.matched >= index);
@@ -33,7 +33,7 @@ pub fn uncommitted(world: &World, leader: &EtcdServer, index: Index) -> Answer {
 }
 
 /// Returns which voters a leader reaches, and what's between it and the others.
-pub fn unreached(world: &World, leader: &EtcdServer) -> Answer {
+pub(crate) fn unreached(world: &World, leader: &EtcdServer) -> Answer {
     let raft = &leader.raft().raft;
     let between = |id| stands_between(world, raft.id, id).filter(|_| id != raft.id);
     let mut answer =
@@ -80,7 +80,7 @@ fn sending(progress: &Progress) -> Missing {
 }
 
 /// Returns a fact if a leader reaches no quorum, with the time until it notices and steps down.
-pub fn lonely(world: &World, raft: &Raft) -> Option<Fact> {
+pub(crate) fn lonely(world: &World, raft: &Raft) -> Option<Fact> {
     let voters = &raft.tracker.config.voters;
     if short(voters, |id| id == raft.id || stands_between(world, raft.id, id).is_none()) == 0 {
         return None;

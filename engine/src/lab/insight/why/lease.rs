@@ -27,7 +27,7 @@ fn primary(world: &World) -> Option<(&Machine, &EtcdServer)> {
 }
 
 /// Returns how long a lease still lives, and which clients keep it alive.
-pub fn lives(world: &World, id: LeaseId) -> Answer {
+pub(crate) fn lives(world: &World, id: LeaseId) -> Answer {
     let Some((machine, server)) = primary(world) else { return Answer::of(Fact::TimeStandsStill) };
     let leader = world.name(machine.member());
     let Some(lease) = server.lessor().lookup(id) else { return Answer::default() };

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// Returns where a read is, and what it's waiting for there.
-pub fn waits(world: &World, client: &Client, request: RequestId) -> Answer {
+pub(crate) fn waits(world: &World, client: &Client, request: RequestId) -> Answer {
     let mut answer = Answer::default();
     let Some(waiting) = client.requests.get(&request) else { return answer };
     if waiting.member == NOWHERE {

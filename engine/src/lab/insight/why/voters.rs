@@ -14,24 +14,24 @@ pub struct Half {
 
 impl Half {
     /// Returns the size of a majority.
-    pub fn needed(self) -> usize {
+    pub(crate) fn needed(self) -> usize {
         self.of / 2 + 1
     }
 
     /// Returns how many more members are needed.
-    pub fn short(self) -> usize {
+    pub(crate) fn short(self) -> usize {
         self.needed().saturating_sub(self.have)
     }
 }
 
 /// Formats the counts: `2 of 3`, or `2 of 3 and 1 of 3` while the configuration is joint.
-pub fn counted(halves: &[Half]) -> Text {
+pub(crate) fn counted(halves: &[Half]) -> Text {
     let each = halves.iter().map(|half| text!("{} of {}", half.have, half.of));
     each.reduce(|one, other| text!("{} and {}", one, other)).unwrap_or_default()
 }
 
 /// Counts the members of each half for which `has` is true. Learners never count.
-pub fn halves(voters: &Joint, has: impl Fn(NodeId) -> bool) -> Vec<Half> {
+pub(crate) fn halves(voters: &Joint, has: impl Fn(NodeId) -> bool) -> Vec<Half> {
     let half =
         |ids: &[NodeId]| Half { have: ids.iter().filter(|id| has(**id)).count(), of: ids.len() };
     let all = [voters.incoming.ids(), voters.outgoing.ids()];
@@ -39,7 +39,7 @@ pub fn halves(voters: &Joint, has: impl Fn(NodeId) -> bool) -> Vec<Half> {
 }
 
 /// Returns how many more members are needed at least for a quorum. Each half needs its own majority.
-pub fn short(voters: &Joint, has: impl Fn(NodeId) -> bool) -> usize {
+pub(crate) fn short(voters: &Joint, has: impl Fn(NodeId) -> bool) -> usize {
     halves(voters, has).into_iter().map(Half::short).max().unwrap_or_default()
 }
 

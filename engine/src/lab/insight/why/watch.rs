@@ -28,7 +28,7 @@ pub fn questions(world: &World) -> impl Iterator<Item = Question> {
 }
 
 /// Returns what keeps a watch from its next event.
-pub fn hears(world: &World, client: ClientId, id: RequestId, number: u64) -> Answer {
+pub(crate) fn hears(world: &World, client: ClientId, id: RequestId, number: u64) -> Answer {
     let waiting = world.client(client).and_then(|client| client.requests.get(&id));
     let Some(waiting) = waiting else { return Answer::default() };
     let one = waiting.stream.watches().iter().find(|one| one.number == number);

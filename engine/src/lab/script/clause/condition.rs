@@ -60,7 +60,7 @@ pub(crate) struct ConditionState {
 
 impl ConditionState {
     /// Returns true once a `never` or an `always` is broken. No later moment can meet it then.
-    pub fn is_violated(&self) -> bool {
+    pub(crate) fn is_violated(&self) -> bool {
         self.is_violated
     }
 }

@@ -12,7 +12,7 @@ use crate::{
 use std::collections::BTreeSet;
 
 /// Returns an error if there is no decision with this name.
-pub fn known(name: &str) -> Result<(), Wrong> {
+pub(crate) fn known(name: &str) -> Result<(), Wrong> {
     if What::VARIANTS.iter().any(|variant| kebab(variant).eq(name.chars())) {
         return Ok(());
     }
@@ -31,7 +31,7 @@ pub(crate) fn decision(name: &str, member: Option<MachineId>) -> Goal {
 }
 
 /// Returns the names of all decisions that a member, its machine or a client can make, in alphabetical order.
-pub fn decisions() -> BTreeSet<String> {
+pub(crate) fn decisions() -> BTreeSet<String> {
     What::VARIANTS.iter().map(|variant| kebab(variant).collect::<String>()).collect()
 }
 

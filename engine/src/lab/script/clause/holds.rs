@@ -102,7 +102,7 @@ impl Clause {
     }
 
     /// Returns true if the clause is about an event, and not about a state.
-    pub fn is_event(&self) -> bool {
+    pub(crate) fn is_event(&self) -> bool {
         matches!(self, Clause::Logged(_) | Clause::Happened { .. } | Clause::Changed(_))
     }
 

@@ -34,7 +34,7 @@ pub(crate) struct Observation<'a> {
 }
 
 impl Observation<'_> {
-    pub fn moment(&self) -> &Moment {
+    pub(crate) fn moment(&self) -> &Moment {
         &self.timeline.moments()[self.id as usize]
     }
 }
@@ -114,7 +114,7 @@ const VERSIONS_MAX: usize = 100;
 const SLOW_LINK: Time = Time::from_ms(1000);
 
 impl Predicate {
-    pub fn parse(words: &[&str]) -> Result<Predicate, Wrong> {
+    pub(crate) fn parse(words: &[&str]) -> Result<Predicate, Wrong> {
         let clause = Clause::parse(words);
         Ok(match words {
             // `applied > 12` is a clause
@@ -141,7 +141,7 @@ impl Predicate {
     }
 
     /// Returns true if the predicate is about an event, and not about a state.
-    pub fn is_event(&self) -> bool {
+    pub(crate) fn is_event(&self) -> bool {
         match self {
             Predicate::Clause(clause) => clause.is_event(),
             Predicate::Key(..) | Predicate::Broken(_) | Predicate::Crashed => true,
@@ -154,7 +154,7 @@ impl Predicate {
     }
 
     /// Returns the key and the value, if only a new write of those can make the predicate true.
-    pub fn write(&self) -> Option<(&str, &str)> {
+    pub(crate) fn write(&self) -> Option<(&str, &str)> {
         pick!(self, Predicate::Key(
             KeyEventKind::Appended | KeyEventKind::Applied | KeyEventKind::Guarded,
             Pattern { key: Some(key), value: Value::Is(value), .. },
@@ -162,14 +162,14 @@ impl Predicate {
     }
 
     /// Returns the key and the value, if the predicate says that this write is lost.
-    pub fn lost_write(&self) -> Option<(&str, &str)> {
+    pub(crate) fn lost_write(&self) -> Option<(&str, &str)> {
         pick!(self, Predicate::Key(
             KeyEventKind::Lost,
             Pattern { key: Some(key), value: Value::Is(value), .. },
         ) => (key.as_str(), value.as_str()))
     }
 
-    pub fn holds(&self, now: &Observation<'_>) -> bool {
+    pub(crate) fn holds(&self, now: &Observation<'_>) -> bool {
         let (world, violations) = (now.world, now.timeline.violations());
         match self {
             Predicate::Clause(Clause::Broken(broken)) => {

@@ -30,7 +30,7 @@ pub fn list(records: impl IntoIterator<Item = RecordView>) -> String {
 }
 
 /// Returns the line of one entry, without a line end.
-pub fn line(entry: &Entry) -> String {
+pub(crate) fn line(entry: &Entry) -> String {
     let head = format!("{:>4}\t{:>10}", entry.term, entry.index);
     match EntryData::decode(entry) {
         Ok(EntryData::Empty) => head + "\tnorm\t",

@@ -15,7 +15,7 @@ use crate::{
 use std::fmt;
 
 /// The flags of `load`.
-pub const LOAD: &[Flag] = &[
+pub(crate) const LOAD: &[Flag] = &[
     flag("clients", Takes::Number),
     flag("keys", Takes::Number),
     flag("for", Takes::Span),

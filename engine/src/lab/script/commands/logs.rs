@@ -26,7 +26,7 @@ pub struct Logs {
 
 impl Logs {
     /// The default number of lines.
-    pub const LAST: u32 = 50;
+    pub(crate) const LAST: u32 = 50;
 }
 
 impl Default for Logs {
@@ -38,7 +38,7 @@ impl Default for Logs {
 const LEVELS: &[&str] = &["debug", "info", "warn", "error", "panic", "fatal"];
 
 /// Flags of `journal`.
-pub const FLAGS: &[Flag] =
+pub(crate) const FLAGS: &[Flag] =
     &[flag("level", Takes::OneOf(LEVELS)), flag("json", Takes::Bool), flag("last", Takes::Text)];
 
 /// Parses the words after `journal`.

@@ -54,7 +54,7 @@ pub fn role(role: Role) -> &'static str {
 }
 
 /// Returns one line for each entry, or an error if there is no log to read.
-pub fn log(machine: &Machine) -> Result<Text, Text> {
+pub(crate) fn log(machine: &Machine) -> Result<Text, Text> {
     let Some(server) = &machine.server else {
         let id = machine.id;
         return Err(text!("{} is down: `restart {}`, or look at `wal {}`", id, id, id));
@@ -150,7 +150,7 @@ pub fn data_dir(machine: &Machine, older: bool) -> Result<Files, Text> {
 }
 
 /// Returns one line for each file in a member's data directory, with the file's name in the archive.
-pub fn files(machine: &Machine, older: bool) -> Result<Text, Text> {
+pub(crate) fn files(machine: &Machine, older: bool) -> Result<Text, Text> {
     let id = machine.id;
     let files = data_dir(machine, older)?;
     let rows = files
@@ -164,7 +164,7 @@ pub fn files(machine: &Machine, older: bool) -> Result<Text, Text> {
 
 /// Returns one line for each record of each segment, and shows which records a crash would lose. Files that are
 /// prepared for later segments come last.
-pub fn wal(machine: &Machine) -> Text {
+pub(crate) fn wal(machine: &Machine) -> Text {
     let segments: Vec<&str> =
         machine.disk.paths("").filter(|path| path.ends_with(".wal")).collect();
     if segments.is_empty() {

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// Returns the answer to a question, or an error if the question makes no sense.
-pub fn why(timeline: &Timeline, question: &Why) -> Result<Text, Text> {
+pub(crate) fn why(timeline: &Timeline, question: &Why) -> Result<Text, Text> {
     let world = timeline.world();
     match question {
         Why::Pending => Ok(pending(timeline)),

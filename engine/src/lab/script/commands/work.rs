@@ -17,10 +17,10 @@ use crate::{
 };
 
 /// The flags of `work`.
-pub const WORK: &[Flag] = &[flag("ttl", Takes::Number), flag("takes", Takes::Span)];
+pub(crate) const WORK: &[Flag] = &[flag("ttl", Takes::Number), flag("takes", Takes::Span)];
 
 /// The flags of `register`.
-pub const REGISTER: &[Flag] = &[flag("ttl", Takes::Number)];
+pub(crate) const REGISTER: &[Flag] = &[flag("ttl", Takes::Number)];
 
 impl Args<'_> {
     pub(crate) fn work(&mut self, client: ClientId) -> Result<Command, ParseError> {

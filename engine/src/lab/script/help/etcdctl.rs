@@ -3,7 +3,7 @@
 use super::{Entry, Group};
 
 /// The etcdctl commands that you can use here.
-pub const ETCDCTL: &[Entry] = &[
+pub(crate) const ETCDCTL: &[Entry] = &[
     etcdctl(
         "put",
         "KEY VALUE [--prev-kv] [--lease=HEX] [--ignore-value] [--ignore-lease]",

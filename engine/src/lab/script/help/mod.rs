@@ -32,11 +32,11 @@ pub enum Group {
 
 impl Group {
     /// All groups, in the order in which help lists them.
-    pub const ALL: [Group; 6] =
+    pub(crate) const ALL: [Group; 6] =
         [Group::Etcdctl, Group::Faults, Group::Network, Group::Time, Group::WhatIf, Group::Look];
 
     /// Returns the group's title.
-    pub fn title(self) -> Text {
+    pub(crate) fn title(self) -> Text {
         texts!["etcdctl", "Cluster and faults", "Network", "Time", "What if", "Look"]
             .swap_remove(self as usize)
     }
@@ -78,7 +78,7 @@ pub fn entry(name: &str) -> Option<&'static Entry> {
 }
 
 /// Returns what `help` prints.
-pub fn overview() -> Text {
+pub(crate) fn overview() -> Text {
     let width = entries().map(|e| e.name.len()).max().unwrap_or(0);
     let line = |e: &Entry| Text::from(format!("{:width$}  ", e.name)) + Text::phrase(e.text, &[]);
     let groups = Group::ALL.into_iter().map(|group| {
@@ -95,13 +95,13 @@ pub fn overview() -> Text {
 }
 
 /// Returns the lab's part of what `help put` prints.
-pub fn details(e: &Entry) -> Text {
+pub(crate) fn details(e: &Entry) -> Text {
     Text::join(vec![Text::phrase(e.text, &[]), usage(e), text!("example: {}", e.example)], "\n")
         + "\n"
 }
 
 /// Returns the line that shows a command's arguments.
-pub fn usage(e: &Entry) -> Text {
+pub(crate) fn usage(e: &Entry) -> Text {
     match e.usage {
         "" => text!("usage: {}", e.name),
         usage => text!("usage: {} {}", e.name, Text::phrase(usage, &[])),

@@ -105,7 +105,7 @@ pub struct ShareError {
 }
 
 /// The version of the format that is written.
-pub const VERSION: u64 = 5;
+pub(crate) const VERSION: u64 = 5;
 /// The oldest version that can be read. Version 1 quoted words differently, and version 2 stored each request of a
 /// command as an action of its own, so both would be misunderstood.
 const OLDEST: u64 = 3;

@@ -25,14 +25,14 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    pub fn new(scenario: &Scenario, clause: Clause, since: MomentId) -> Replay {
+    pub(crate) fn new(scenario: &Scenario, clause: Clause, since: MomentId) -> Replay {
         let (world, start) = World::new(scenario, clause.is_event());
         let mut checks = matches!(clause, Clause::Broken(_)).then(Checks::new);
         checks.iter_mut().for_each(|checks| _ = checks.observe(&world, 0, &start));
         Replay { world, moment: 0, violation: None, clause, checks, since, has_happened: false }
     }
 
-    pub fn holds(&self) -> bool {
+    pub(crate) fn holds(&self) -> bool {
         if let Clause::Broken(broken) = self.clause {
             return self.violation.is_some() == broken;
         }
@@ -40,12 +40,12 @@ impl Replay {
     }
 
     /// Goes to the next moment. Returns false if none is due by `until`.
-    pub fn step(&mut self, until: Time) -> bool {
+    pub(crate) fn step(&mut self, until: Time) -> bool {
         self.world.advance(until).map(|moment| self.observe(&moment)).is_some()
     }
 
     /// Lets time pass. Returns false if it has stopped early, because `stop` said so.
-    pub fn advance(&mut self, until: Time, stop: &dyn Fn(&Replay) -> bool) -> bool {
+    pub(crate) fn advance(&mut self, until: Time, stop: &dyn Fn(&Replay) -> bool) -> bool {
         while !stop(self) {
             if !self.step(until) {
                 return true;
@@ -55,14 +55,14 @@ impl Replay {
     }
 
     /// Carries out an action if it makes sense now.
-    pub fn act(&mut self, at: Time, action: &Action) -> Option<Act> {
+    pub(crate) fn act(&mut self, at: Time, action: &Action) -> Option<Act> {
         let moment = self.world.act(at, action.clone()).ok()?;
         self.observe(&moment);
         Some(Act { moment: self.moment, at, action: action.clone() })
     }
 
     /// Repeats a recorded run exactly, up to a moment.
-    pub fn repeat(&mut self, acts: &[Act], until: MomentId) {
+    pub(crate) fn repeat(&mut self, acts: &[Act], until: MomentId) {
         for id in self.moment + 1..=until {
             match acts.binary_search_by_key(&id, |act| act.moment) {
                 Ok(at) => drop(self.act(acts[at].at, &acts[at].action)),

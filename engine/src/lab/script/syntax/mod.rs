@@ -10,5 +10,5 @@ pub mod scenario;
 mod settings;
 pub mod token;
 mod unknown;
-pub mod value;
+pub(crate) mod value;
 pub(crate) mod what_if;

@@ -142,16 +142,16 @@ fn too_long(line: &str) -> ParseError {
 pub const LINE_MAX: usize = 8 << 20;
 
 /// The most moments that one `step` can take.
-pub const STEPS_MAX: u64 = 1_000_000;
+pub(crate) const STEPS_MAX: u64 = 1_000_000;
 
 /// The commands of a client that aren't etcdctl's.
 const OF_CLIENTS: [&str; 6] = ["curl", "load", "work", "register", "program", "only-if"];
 
 /// Flags of `run`.
-pub const RUN: &[Flag] = &[flag("limit", Takes::Text)];
+pub(crate) const RUN: &[Flag] = &[flag("limit", Takes::Text)];
 
 /// Flags of `propose-conf-change`.
-pub const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANSITIONS))];
+pub(crate) const CONF_CHANGE: &[Flag] = &[flag("transition", Takes::OneOf(&value::TRANSITIONS))];
 
 /// The flags of `wal`.
 pub(crate) const WAL: &[Flag] = &[flag("dump", Takes::Bool)];

@@ -225,7 +225,7 @@ fn conf_changes(changes: &[(ConfChangeType, MachineId)]) -> String {
 }
 
 /// Returns the letter for a kind of change. It's written before the member's number.
-pub fn sign(kind: ConfChangeType) -> char {
+pub(crate) fn sign(kind: ConfChangeType) -> char {
     match kind {
         ConfChangeType::AddNode => 'v',
         ConfChangeType::AddLearnerNode => 'l',

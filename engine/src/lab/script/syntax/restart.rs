@@ -24,7 +24,7 @@ const OWN: &[Flag] = &[
 ];
 
 /// Returns the flags that completion offers.
-pub fn flags() -> Vec<Flag> {
+pub(crate) fn flags() -> Vec<Flag> {
     [OWN, &[flag("max-learners", Takes::Text), flag("snapshot-count", Takes::Text)]].concat()
 }
 

@@ -74,7 +74,7 @@ const WATCH_WINDOW: &str = "watch-window-bytes";
 const WATCH_BUFFER: &str = "watch-buffer-responses";
 
 /// The ways to serve a linearizable read.
-pub const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
+pub(crate) const READS: [&str; 4] = ["log", "forward", "read-index", "lease"];
 
 /// Parses the words after `cluster`.
 pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
@@ -114,7 +114,7 @@ pub fn parse(args: &[Vec<u8>]) -> Result<Scenario, ArgError> {
 }
 
 /// Returns the words after `cluster`, with only the values that differ from the default.
-pub fn words(scenario: &Scenario) -> String {
+pub(crate) fn words(scenario: &Scenario) -> String {
     words_with(scenario, scenario.release.version)
 }
 
@@ -253,7 +253,7 @@ fn by_revision(text: &str) -> Result<AutoCompaction, Wrong> {
 }
 
 /// What `--version` is completed to.
-pub const VERSIONS: [&str; 4] = ["3.5.16", "3.5", "3.6", "3.7"];
+pub(crate) const VERSIONS: [&str; 4] = ["3.5.16", "3.5", "3.6", "3.7"];
 
 /// Parses a release, such as `3.6` or `3.5.16`.
 pub(crate) fn release(text: &str) -> Result<&'static Release, Wrong> {

@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// `c1`
-pub fn client(text: &str) -> Result<ClientId, Wrong> {
+pub(crate) fn client(text: &str) -> Result<ClientId, Wrong> {
     numbered(text, 'c').ok_or_else(|| {
         let message = text!("there's no client called {}", go(text.as_bytes()));
         (message, text!("clients are c1, c2, …"))
@@ -21,7 +21,7 @@ pub fn client(text: &str) -> Result<ClientId, Wrong> {
 }
 
 /// `n1` or `c1`
-pub fn peer(text: &str) -> Result<Peer, Wrong> {
+pub(crate) fn peer(text: &str) -> Result<Peer, Wrong> {
     match numbered(text, 'c') {
         Some(id) => Ok(Peer::Client(id)),
         None => node(text).map(Peer::Member),
@@ -29,7 +29,7 @@ pub fn peer(text: &str) -> Result<Peer, Wrong> {
 }
 
 /// Parses a share, such as `10%` or `2.5%`, into thousandths.
-pub fn per_mille(text: &str) -> Result<u32, Wrong> {
+pub(crate) fn per_mille(text: &str) -> Result<u32, Wrong> {
     let number = text.strip_suffix('%').or((text == "0").then_some(text));
     number.and_then(|n| scaled(n, 10)).filter(|n| *n <= 1000).map(|n| n as u32).ok_or_else(|| {
         let quoted = go(text.as_bytes());
@@ -38,7 +38,7 @@ pub fn per_mille(text: &str) -> Result<u32, Wrong> {
 }
 
 /// Parses the speed of a clock, such as `90%` or `102.5%`, into thousandths.
-pub fn rate(text: &str) -> Result<u32, Wrong> {
+pub(crate) fn rate(text: &str) -> Result<u32, Wrong> {
     let rate = text.strip_suffix('%').and_then(|n| u32::try_from(scaled(n, 10)?).ok());
     let rate = if text == "0" { Some(0) } else { rate };
     rate.filter(|rate| *rate == 0 || CLOCK_RATES.contains(rate)).ok_or_else(|| {
@@ -49,7 +49,7 @@ pub fn rate(text: &str) -> Result<u32, Wrong> {
 }
 
 /// `vote-lease`
-pub fn rule(text: &str) -> Result<Rule, Wrong> {
+pub(crate) fn rule(text: &str) -> Result<Rule, Wrong> {
     Rule::named(text).ok_or_else(|| {
         let names = Rule::ALL.map(Rule::name);
         let remedy = nearest(text, names)
@@ -59,7 +59,7 @@ pub fn rule(text: &str) -> Result<Rule, Wrong> {
 }
 
 /// `walBeforeSync`, or `off`
-pub fn failpoint(text: &str) -> Result<Option<Failpoint>, Wrong> {
+pub(crate) fn failpoint(text: &str) -> Result<Option<Failpoint>, Wrong> {
     if text == "off" {
         return Ok(None);
     }
@@ -72,7 +72,7 @@ pub fn failpoint(text: &str) -> Result<Option<Failpoint>, Wrong> {
 }
 
 /// `full`, `free`
-pub fn is_full(text: &str) -> Result<bool, Wrong> {
+pub(crate) fn is_full(text: &str) -> Result<bool, Wrong> {
     match text {
         "full" => Ok(true),
         "free" => Ok(false),
@@ -81,7 +81,7 @@ pub fn is_full(text: &str) -> Result<bool, Wrong> {
 }
 
 /// `wal`, `snap`, `db`
-pub fn disk_file(text: &str) -> Result<DiskFile, Wrong> {
+pub(crate) fn disk_file(text: &str) -> Result<DiskFile, Wrong> {
     lookup(&DiskFile::NAMED, text).ok_or_else(|| {
         let message = text!("a member has no file called {}", go(text.as_bytes()));
         (message, text!("write wal, snap or db"))
@@ -89,7 +89,7 @@ pub fn disk_file(text: &str) -> Result<DiskFile, Wrong> {
 }
 
 /// Parses the member that `why` asks about. Any other word isn't a question, so it's an error.
-pub fn asked_member(text: &str) -> Result<MachineId, Wrong> {
+pub(crate) fn asked_member(text: &str) -> Result<MachineId, Wrong> {
     node(text).map_err(|_| {
         let message = text!("`why` can't answer {}", go(text.as_bytes()));
         (message, text!("try why no-leader, why n1 not-leader, why entry 5 or why read"))
@@ -97,7 +97,7 @@ pub fn asked_member(text: &str) -> Result<MachineId, Wrong> {
 }
 
 /// `not-leader`
-pub fn not_leader(text: &str) -> Result<(), Wrong> {
+pub(crate) fn not_leader(text: &str) -> Result<(), Wrong> {
     (text == "not-leader").then_some(()).ok_or_else(|| {
         let message = text!("you can't ask {} about a member", go(text.as_bytes()));
         (message, text!("write not-leader"))
@@ -105,7 +105,7 @@ pub fn not_leader(text: &str) -> Result<(), Wrong> {
 }
 
 /// `v4`, `l5`, `r2`: the member becomes a voter, becomes a learner, or leaves.
-pub fn change(text: &str) -> Result<(ConfChangeType, MachineId), Wrong> {
+pub(crate) fn change(text: &str) -> Result<(ConfChangeType, MachineId), Wrong> {
     let kinds = [
         ('v', ConfChangeType::AddNode),
         ('l', ConfChangeType::AddLearnerNode),
@@ -119,10 +119,10 @@ pub fn change(text: &str) -> Result<(ConfChangeType, MachineId), Wrong> {
 }
 
 /// The values of `--transition`.
-pub const TRANSITIONS: [&str; 3] = ["auto", "implicit", "explicit"];
+pub(crate) const TRANSITIONS: [&str; 3] = ["auto", "implicit", "explicit"];
 
 /// `auto`, `implicit`, `explicit`
-pub fn transition(text: &str) -> Result<ConfChangeTransition, Wrong> {
+pub(crate) fn transition(text: &str) -> Result<ConfChangeTransition, Wrong> {
     match text {
         "auto" => Ok(ConfChangeTransition::Auto),
         "implicit" => Ok(ConfChangeTransition::JointImplicit),
@@ -135,7 +135,7 @@ pub fn transition(text: &str) -> Result<ConfChangeTransition, Wrong> {
 }
 
 /// `on` or `off`
-pub fn on_off(text: &str) -> Result<bool, Wrong> {
+pub(crate) fn on_off(text: &str) -> Result<bool, Wrong> {
     match text {
         "on" => Ok(true),
         "off" => Ok(false),
@@ -146,7 +146,7 @@ pub fn on_off(text: &str) -> Result<bool, Wrong> {
 }
 
 /// A whole number.
-pub fn number(text: &str) -> Result<u64, Wrong> {
+pub(crate) fn number(text: &str) -> Result<u64, Wrong> {
     text.parse().map_err(|_| {
         let quoted = go(text.as_bytes());
         (text!("{} isn't a whole number", quoted), text!("write a whole number such as 7"))
@@ -154,7 +154,7 @@ pub fn number(text: &str) -> Result<u64, Wrong> {
 }
 
 /// Parses a duration of at most [`LONGEST`].
-pub fn bounded(text: &str) -> Result<Time, Wrong> {
+pub(crate) fn bounded(text: &str) -> Result<Time, Wrong> {
     let time = span(text)?;
     if time <= LONGEST {
         return Ok(time);
@@ -163,7 +163,7 @@ pub fn bounded(text: &str) -> Result<Time, Wrong> {
 }
 
 /// The longest duration that a command takes, so that no command runs forever.
-pub const LONGEST: Time = Time::from_ms(3_600_000);
+pub(crate) const LONGEST: Time = Time::from_ms(3_600_000);
 
 /// Returns the value that has this name in a list.
 pub(crate) fn lookup<T: Copy>(all: &[(&str, T)], name: &str) -> Option<T> {

@@ -110,11 +110,11 @@ pub enum Format {
 
 impl Format {
     /// All formats.
-    pub const ALL: [Format; 5] =
+    pub(crate) const ALL: [Format; 5] =
         [Format::Simple, Format::Json, Format::Fields, Format::Table, Format::Protobuf];
 
     /// Returns the name to write after `-w`.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         FORMATS[self as usize]
     }
 }
@@ -130,13 +130,13 @@ pub enum Invocation {
 }
 
 /// Returns the commands and groups that this client has.
-pub fn verbs(release: &Release) -> impl Iterator<Item = &'static str> {
+pub(crate) fn verbs(release: &Release) -> impl Iterator<Item = &'static str> {
     let commands = ETCDCTL.children(release).into_iter();
     commands.filter(|spec| spec.kind != CommandKind::Later && spec.name != "help").map(Spec::word)
 }
 
 /// Returns the words that can follow a command's first word to complete it; none if the command is complete.
-pub fn subcommands(release: &Release, verb: &str) -> Vec<&'static str> {
+pub(crate) fn subcommands(release: &Release, verb: &str) -> Vec<&'static str> {
     let group = spec(verb).filter(|spec| spec.kind == CommandKind::Group);
     let inside = group.into_iter().flat_map(|group| group.children(release));
     let mut words: Vec<_> =
@@ -146,7 +146,7 @@ pub fn subcommands(release: &Release, verb: &str) -> Vec<&'static str> {
 }
 
 /// Returns the flags that have an effect here, including the global ones; none for an unknown command.
-pub fn flags(release: &Release, command: &str) -> Vec<Flag> {
+pub(crate) fn flags(release: &Release, command: &str) -> Vec<Flag> {
     let Some(spec) = spec(command).filter(|spec| spec.kind == CommandKind::Here) else {
         return Vec::new();
     };
@@ -236,7 +236,7 @@ impl Call {
     ///
     /// # Errors
     /// What the release prints if it refuses the words.
-    pub fn for_release(&self, release: &'static Release) -> Result<Call, Printed> {
+    pub(crate) fn for_release(&self, release: &'static Release) -> Result<Call, Printed> {
         let Typed { words, input, .. } = &self.typed;
         let mut call = self.clone();
         // `curl` and the lab's own programs are the same everywhere
@@ -257,7 +257,7 @@ impl Call {
 
     /// Returns the endpoints that were given as member names. Addresses are left out because there may be no member
     /// behind them.
-    pub fn members(&self) -> Vec<MachineId> {
+    pub(crate) fn members(&self) -> Vec<MachineId> {
         let is_name = |at: usize| self.named.get(at).is_none_or(|name| node(name).is_ok());
         let named = self.endpoints.iter().enumerate().filter(|(at, _)| is_name(*at));
         named.map(|(_, machine)| *machine).collect()
@@ -296,7 +296,7 @@ impl Call {
     }
 
     /// Creates the call of a program that etcdctl doesn't have. `args` are the words after the program's name.
-    pub fn of_program(name: &str, args: &[Vec<u8>], task: Task) -> Call {
+    pub(crate) fn of_program(name: &str, args: &[Vec<u8>], task: Task) -> Call {
         let typed = Typed { words: [&[name.into()], args].concat().into(), ..Typed::default() };
         Call { typed, ..Call::going_on(task) }
     }
@@ -346,7 +346,7 @@ impl Call {
     }
 
     /// Returns true if `--command-timeout` limits this call. etcdctl gives some requests all the time they need.
-    pub fn has_timeout(&self) -> bool {
+    pub(crate) fn has_timeout(&self) -> bool {
         let request = &self.request;
         if self.http.is_some() || matches!(request, Request::Snapshot(_)) {
             return self.timeout.is_some();

@@ -91,7 +91,7 @@ messages! {
 
 impl RangeRequest {
     /// Returns true if the request has bounds for the revisions of its keys.
-    pub fn has_filters(&self) -> bool {
+    pub(crate) fn has_filters(&self) -> bool {
         self.min_mod_revision != 0
             || self.max_mod_revision != 0
             || self.min_create_revision != 0

@@ -52,7 +52,7 @@ pub fn check() -> Result<()> {
     lint()?;
     let mut go = releases::go(&root().join(FOLDER));
     go.args(["test", "-v", "-count=1", "-parallel=2", "-timeout=30m", "."]);
-    go.env("ETCD", releases::newest()?).env("ETCD_CLIENT_DEBUG", "error");
+    go.env("ETCD", releases::last()?).env("ETCD_CLIENT_DEBUG", "error");
     let mut real = Cells::default();
     let on_servers = run_lines("the programs on real servers", &mut go, |line| real.read(line));
 

@@ -50,7 +50,7 @@ pub fn check() -> Result<()> {
 }
 
 /// Returns the server of the last release in the list, which is built if it isn't there.
-pub fn newest() -> Result<PathBuf> {
+pub fn last() -> Result<PathBuf> {
     let [.., version] = VERSIONS;
     let folder = root().join(FOLDER).join(version);
     build(version, &folder).map(|()| folder.join("etcd"))

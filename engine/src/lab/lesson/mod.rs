@@ -56,7 +56,7 @@ pub struct Lesson {
     pub intro: Vec<Paragraph>,
     /// What the reader should remember.
     pub learned: Vec<Paragraph>,
-    /// Where the newest release of etcd differs from the lesson's.
+    /// Where later releases of etcd differ from the lesson's.
     pub newest_release: Paragraph,
     /// The names of its clients, in the order of their cards in the picture of programs.
     pub client_names: Vec<(ClientId, String)>,

@@ -73,11 +73,6 @@ fn a_run_in_which_3_5_ignores_an_alarm_is_counted() {
     }
 }
 
-#[test]
-fn a_member_with_too_many_learners_in_its_rows_is_repaired() {
-    assert_eq!(Run::new(7_105_263).go().map(|totals| totals.raised_limits), Ok(1));
-}
-
 /// n1 is removed, added again and wiped. It asks n2 for its ID, but n2 has missed both changes and gives it the old one.
 #[test]
 fn a_replaced_member_that_gets_its_old_id_from_a_lagging_peer_is_named_as_the_cause() {

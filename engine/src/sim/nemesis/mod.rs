@@ -20,12 +20,14 @@ use crate::{
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Nemesis {
     pub(super) rng: Rng,
+    /// Packets are lost on single links, instead of on all at once. That's so for every fourth seed.
+    loses_by_link: bool,
 }
 
 impl Nemesis {
     /// Creates the source of actions for `seed`.
     pub fn new(seed: u64) -> Nemesis {
-        Nemesis { rng: Rng::stream(seed, "nemesis", 0) }
+        Nemesis { rng: Rng::stream(seed, "nemesis", 0), loses_by_link: seed.is_multiple_of(4) }
     }
 
     /// How long to wait before the next action.
@@ -222,13 +224,11 @@ impl Nemesis {
     }
 
     fn loss(&mut self, world: &World) -> Action {
-        match self.rng.below(4) {
-            0 | 1 => Action::Loss { per_mille: 0 },
-            2 if self.rng.chance(500) => {
-                Action::LinkLoss { ends: self.two_members(world), per_mille: 500 }
-            }
-            2 => Action::Loss { per_mille: 20 },
-            _ => Action::Loss { per_mille: 200 },
+        if self.loses_by_link {
+            let per_mille = self.pick(&[0, 200, 500]);
+            Action::LinkLoss { ends: self.two_members(world), per_mille }
+        } else {
+            Action::Loss { per_mille: self.pick(&[0, 0, 20, 200]) }
         }
     }
 

@@ -104,6 +104,10 @@ impl Run {
         if is_upgraded(seed) {
             scenario.release = Release::ALL[rng.below(Release::ALL.len() as u64) as usize];
         }
+        Run::of(scenario)
+    }
+
+    fn of(scenario: Scenario) -> Run {
         let (world, start) = World::new(&scenario, false);
         let mut checks = Checks::new();
         checks.observe(&world, 0, &start);
@@ -435,3 +439,32 @@ const SETTLED_SLOWLY: Time = Time::from_ms(160_000);
 const LAST_PUTS: RequestId = 4;
 /// The client that writes at the end.
 const LAST: ClientId = 9;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{lab::script::run_line, sim::timeline::Timeline};
+
+    /// Hardly any seed leads here, so the faults are written out.
+    #[test]
+    fn a_member_with_too_many_learners_in_its_rows_is_repaired() {
+        let mut timeline = Timeline::new(Scenario::default());
+        for line in [
+            "cluster 1 --version=3.5.16; run until leader; run 6s",
+            "member add n2 --learner --peer-urls=http://127.0.0.1:23802; start n2; run 6s",
+            "member promote 6f40aea1f65c7be9; run 6s",
+            "member add n3 --learner --peer-urls=http://127.0.0.1:23803; start n3; run 6s",
+            "member promote 4f886e8aba3caffd; run 1s; restart n1 --version=3.6.17; run 3s",
+        ] {
+            assert!(run_line(&mut timeline, line).ok, "{line}");
+        }
+
+        let mut run = Run::of(timeline.scenario().clone());
+        for act in timeline.acts() {
+            run.advance(act.at).unwrap();
+            assert_eq!(run.act(act.action.clone()), Ok(true));
+        }
+        run.advance(timeline.now()).unwrap();
+        assert_eq!((run.heal(), run.totals.raised_limits), (Ok(()), 1));
+    }
+}

@@ -132,9 +132,9 @@ fn read_a_log() -> (f64, f64) {
         ops.drain(..).for_each(|op| disk.apply(&op));
     }
     let path = log.path().to_string();
-    disk.apply(&engine::base::DiskOp::Truncate { path: path.clone(), len: log.len() });
+    disk.apply(&engine::base::DiskOp::Truncate { path: path.clone(), len: log.tail_len() });
     let files = [(path.clone(), disk.read(&path))].into();
-    let megabytes = log.len() as f64 / 1e6;
+    let megabytes = log.tail_len() as f64 / 1e6;
     let a_second = |work: &dyn Fn()| {
         let rounds = (0..ROUNDS * 3).map(|_| {
             let start = now_ms();

@@ -31,7 +31,7 @@ fn reopen(disk: &mut Disk) -> Result<(Wal, ReadAll), OpenError> {
     let mut ops = Vec::new();
     let opened = open(&disk.read_all("member/"), &Snapshot::default(), &mut ops)?;
     carry_out(disk, &mut ops);
-    let rest = disk.read_range(opened.0.path(), opened.0.len(), u64::MAX);
+    let rest = disk.read_range(opened.0.path(), opened.0.tail_len(), u64::MAX);
     assert!(rest.iter().all(|byte| *byte == 0), "what is written next stands at the end");
     Ok(opened)
 }
@@ -48,20 +48,20 @@ fn sample() -> (Disk, Vec<(u64, HardState, Vec<Entry>)>) {
         (state(2, 5), &[entry(2, 5, 1100)]),
     ];
     let (mut states, mut log) = (vec![], Vec::<Entry>::new());
-    states.push((wal.len(), HardState::default(), log.clone()));
+    states.push((wal.tail_len(), HardState::default(), log.clone()));
     for (state, entries) in saves {
         for entry in entries {
             wal.save(None, std::slice::from_ref(entry), true, &mut ops, &mut Sink::<Trace>::off());
             log.truncate(entry.index as usize - 1);
             log.push(entry.clone());
             let before = states.last().map_or(HardState::default(), |(_, state, _)| *state);
-            states.push((wal.len(), before, log.clone()));
+            states.push((wal.tail_len(), before, log.clone()));
         }
         wal.save(Some(&state), &[], true, &mut ops, &mut Sink::<Trace>::off());
-        states.push((wal.len(), state, log.clone()));
+        states.push((wal.tail_len(), state, log.clone()));
     }
     carry_out(&mut disk, &mut ops);
-    disk.apply(&DiskOp::Truncate { path: wal.path().into(), len: wal.len() });
+    disk.apply(&DiskOp::Truncate { path: wal.path().into(), len: wal.tail_len() });
     (disk, states)
 }
 
@@ -80,7 +80,7 @@ fn a_new_log_has_the_bytes_that_etcd_writes() {
         (56, Some(RecordType::Snapshot), 0x8f57_4b95),
     ];
     assert_eq!(found, expected);
-    assert_eq!(wal.len(), 80);
+    assert_eq!(wal.tail_len(), 80);
     assert_eq!(views[1].decoded, Ok(Decoded::Metadata(METADATA)));
     let next = "member/wal/0.tmp";
     assert_eq!((disk.len(next), disk.written(next)), (ROOM, 0), "laid out ahead");
@@ -125,7 +125,7 @@ fn a_log_cut_at_any_byte_keeps_the_records_before_the_cut() {
         let (mut wal, read) = reopen(&mut disk).unwrap_or_else(|error| panic!("{cut}: {error}"));
         let (len, state, entries) = states.iter().rfind(|(len, ..)| *len <= cut).unwrap();
         assert_eq!((&read.hard_state, &read.entries), (state, entries), "cut at {cut}");
-        assert_eq!((wal.len(), read.repaired.is_some()), (*len, cut != *len), "cut at {cut}");
+        assert_eq!((wal.tail_len(), read.repaired.is_some()), (*len, cut != *len), "cut at {cut}");
         let backup = disk.read(&format!("{path}.broken"));
         assert_eq!(backup, if cut == *len { &[] } else { &whole[..cut as usize] });
 

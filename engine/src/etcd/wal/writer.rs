@@ -203,7 +203,7 @@ impl Wal {
     }
 
     /// Returns the number of bytes written to the last segment.
-    pub fn len(&self) -> u64 {
+    pub fn tail_len(&self) -> u64 {
         self.len
     }
 

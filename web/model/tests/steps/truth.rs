@@ -326,7 +326,7 @@ impl Evidence<'_> {
             }
             LeaseRevoked { .. } => old.is_none_or(|old| old.applied() < now.applied()),
             Compacted { revision } => now.store().compact_revision() >= revision,
-            SegmentCut => old.is_none_or(|old| old.wal().len() != now.wal().len()),
+            SegmentCut => old.is_none_or(|old| old.wal().tail_len() != now.wal().tail_len()),
             _ => false,
         })
     }

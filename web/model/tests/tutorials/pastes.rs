@@ -88,17 +88,6 @@ fn jq_stands_in_for_other_json_printers() {
 }
 
 #[test]
-fn a_cluster_without_a_version_says_that_the_release_has_changed() {
-    let mut tab = start();
-    enter(&mut tab, "cluster 3");
-    let note = card(&tab).concat();
-    assert!(note.contains("etcd 3.5.16") && note.ends_with("--version=3.7.4"), "{note}");
-    for line in ["cluster 5", "cluster 3 --version=3.7.4"] {
-        assert_eq!(enter(&mut tab, line).trim(), line);
-    }
-}
-
-#[test]
 fn a_leases_id_can_be_converted_as_the_lesson_says() {
     let mut tab = start();
     let granted = tab.script("lease grant 600");

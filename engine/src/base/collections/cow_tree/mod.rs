@@ -174,7 +174,7 @@ impl<K, V, const DEGREE: usize> CowTree<K, V, DEGREE> {
     }
 
     /// Returns true if there are no keys.
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 

@@ -10,7 +10,7 @@ use crate::state::lab::survey::{is_isolated, is_open, is_slow, recent_acts};
 use engine::{
     base::MachineId,
     sim::{
-        Action, Certificate, Machine, Peer, RIGHT_CLOCK, Reach, ReadMode, Rule, World,
+        Action, Certificate, Machine, Peer, RIGHT_CLOCK, Reach, ReadMode, Replacement, Rule, World,
         timeline::Act,
     },
 };
@@ -255,10 +255,6 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
     let is_up = |member| situation.world.machine(member).is_some_and(|it| it.is_up());
     let steps = situation.lab.steps().at(act.moment);
     let has_led = steps.first().is_some_and(|it| it.was_leader);
-    let has_read_its_log = steps.iter().any(|it| matches!(it.kind, StepKind::WalRead { .. }));
-    let is_started_now = |it: &Machine| it.started == act.moment;
-    let has_joined =
-        |id| !has_read_its_log && situation.world.machine(id).is_some_and(is_started_now);
     Some(match act.action {
         Action::Call { .. }
         | Action::Relay { .. }
@@ -274,14 +270,8 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         Action::Shutdown { .. } => Stopped,
         Action::Pause { .. } => Paused,
         Action::Resume { .. } => Resumed,
-        // a start with flags is worded like the same start without them
-        Action::Restart { ref how, .. } if how.data_dir.is_some() => StartedFromBackup,
-        Action::Restart { ref how, .. } if how.force_new_cluster => StartedAlone,
-        Action::Restart { member, ref how } if how.changes_setup() && !has_joined(member) => {
-            Replaced
-        }
-        Action::Restart { .. } | Action::Start { .. } if has_read_its_log => Restarted,
-        Action::Restart { .. } | Action::Start { .. } => Joined,
+        Action::Restart { member, ref how } => start(situation, act, member, how),
+        Action::Start { member } => start(situation, act, member, &Replacement::default()),
 
         Action::Cut { from, to } if network.is_cut(to, from) => Cut,
         Action::Cut { .. } => CutOneWay,
@@ -330,6 +320,24 @@ fn kind(situation: &Situation, act: &Act) -> Option<ChangeKind> {
         Action::Reads { .. } => ReadMode,
         Action::Reseed { .. } => Reseeded,
     })
+}
+
+/// A start with flags is worded like the same start without them.
+fn start(situation: &Situation, act: &Act, member: MachineId, how: &Replacement) -> ChangeKind {
+    let steps = situation.lab.steps().at(act.moment);
+    let has_read_its_log = steps.iter().any(|it| matches!(it.kind, StepKind::WalRead { .. }));
+    let is_started_now = situation.world.machine(member).is_some_and(|it| it.started == act.moment);
+    if how.data_dir.is_some() {
+        ChangeKind::StartedFromBackup
+    } else if how.force_new_cluster {
+        ChangeKind::StartedAlone
+    } else if how.changes_setup() && (has_read_its_log || !is_started_now) {
+        ChangeKind::Replaced
+    } else if has_read_its_log {
+        ChangeKind::Restarted
+    } else {
+        ChangeKind::Joined
+    }
 }
 
 /// Returns the machine on which an action starts a process.

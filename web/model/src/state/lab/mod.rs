@@ -445,9 +445,7 @@ impl Lab {
         if let Command::Cluster(scenario) = command {
             // a typed command must be repeatable, so a paused clock stays paused
             let playing = !typed || self.clock.playback.playing;
-            let old_release = self.timeline.scenario().release;
             self.start_cluster(before_first_election(scenario), playing);
-            self.printer().note_default_release(then.terminal, &line, old_release);
             then.set_endpoint(None); // the plug was in a member of the old cluster
             self.clock.announced = self.steps.all().first().cloned();
             return Some(then);

@@ -110,7 +110,8 @@ impl Reader<'_> {
 fn segments(machine: &Machine) -> Vec<Segment> {
     // a new segment only gets its name on the disk when its first fsync is over
     if let Some(wal) = machine.server.as_ref().map(EtcdServer::wal) {
-        let bytes = |path: &str| if path == wal.path() { wal.len() } else { wal.segment_bytes() };
+        let bytes =
+            |path: &str| if path == wal.path() { wal.tail_len() } else { wal.segment_bytes() };
         let all = wal.segments().iter();
         return all
             .map(|it| Segment { seq: it.seq, index: it.index, bytes: bytes(&it.path) })

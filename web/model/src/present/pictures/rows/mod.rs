@@ -375,10 +375,7 @@ impl Rows {
         let mut read = Rows {
             stores: Vec::new(),
             clients: Vec::new(),
-            client_names: source
-                .lesson
-                .map(|it| it.lesson.client_names.clone())
-                .unwrap_or_default(),
+            client_names: source.lesson.map_or_default(|it| it.lesson.client_names.clone()),
             now: timeline.now(),
             chosen: log::chosen(&members, choice, timeline, agreement),
             network,

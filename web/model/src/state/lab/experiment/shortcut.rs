@@ -183,7 +183,7 @@ fn can_ask_leader(world: &World, member: MachineId) -> bool {
 /// Returns the bytes that a member can write before it begins the next segment.
 fn room_in_segment(world: &World, member: MachineId) -> Option<u64> {
     let wal = server(world, member)?.wal();
-    Some(wal.segment_bytes().saturating_sub(wal.len()))
+    Some(wal.segment_bytes().saturating_sub(wal.tail_len()))
 }
 
 /// A buffer fills in a few rounds, which you can follow.

@@ -9,7 +9,7 @@ use super::{
 use crate::state::lab::survey::foremost_peer;
 use engine::base::SmallSet;
 use engine::{
-    base::{NOWHERE, Release, Text, ToText},
+    base::{NOWHERE, Text, ToText},
     etcd::{
         etcdctl::Stream,
         server::{RangeRequest, Request, Response, api::address::client_url},
@@ -220,19 +220,6 @@ impl Printer<'_> {
                 );
                 self.scrollback.answer(block, LineKind::Output, note, None);
             }
-        }
-    }
-
-    /// Says so if a `cluster` without a version has changed the release.
-    pub fn note_default_release(&mut self, terminal: TerminalId, line: &str, old: &Release) {
-        let new = self.timeline.scenario().release;
-        if new != old && !line.contains("--version") {
-            let note = text!(
-                "# this cluster runs etcd {}. For the release that you had before, add --version={}",
-                new.version,
-                old.version
-            );
-            self.scrollback.push_in(terminal, LineKind::Output, note, None);
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::types::{EPOCH, Time};
 
-/// Formats virtual time as `2025-01-01T00:00:01.500000Z`, as if the world had started at [`EPOCH`].
+/// Formats virtual time as `2025-01-01T00:00:01.500000Z`, as if the world had started at `EPOCH`.
 pub fn timestamp(at: Time) -> String {
     utc(EPOCH + at.us() / 1_000_000, at.us() % 1_000_000)
 }

@@ -41,7 +41,7 @@ pub struct Database {
     /// Rows that survive a compaction at the current revision, and rows that don't.
     pub kept: Amount,
     pub old: Amount,
-    /// The prefixes that take up the most space, largest first. Like the other lists, it has at most [`LINES_MAX`] lines.
+    /// The prefixes that take up the most space, largest first. Like the other lists, it has at most `LINES_MAX` lines.
     pub prefixes: Vec<Prefix>,
     /// The keys with the largest values.
     pub largest: Vec<Key>,

@@ -3,7 +3,7 @@
 //! etcd's server knows ranges `[key, range_end)` and nothing else. `--prefix` means "up to the prefix with its last
 //! byte raised by one", `--from-key` means an end of one zero byte, and an empty key with `--prefix` means
 //! everything. All of this is decided here, in the client, before a byte is sent. If you wonder where a flag went,
-//! look in [`parse::call`] to see which field of the request it became.
+//! look in `parse::call` to see which field of the request it became.
 //!
 //! Printing is the client's job too. The server sends key-value pairs with their revisions, and `-w simple` shows
 //! only keys and values. [`mod@print`] writes what etcdctl writes, to the byte.
@@ -11,7 +11,7 @@
 //! Some commands take several requests. For example, `endpoint status` asks one endpoint after the other, and
 //! `move-leader` first looks for the leader. [`session`] knows which request is next.
 //!
-//! [`parse::flags`] splits a command line as `pflag` does, [`parse::value`] reads durations and members, and [`parse::near`] guesses what
+//! [`parse::flags`] splits a command line as `pflag` does, [`parse::value`] reads durations and members, and `parse::near` guesses what
 //! a mistyped word should be.
 //!
 //! Each release of etcd has its own etcdctl and etcdutl. [`commands::changes`] says which commands and flags they have.

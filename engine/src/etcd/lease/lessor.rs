@@ -1,5 +1,5 @@
 //! The leases, and the keys that are attached to them, after `server/lease/lessor.go`. The remaining time is
-//! in [`super::primary`].
+//! in `super::primary`.
 
 use super::{Trace, primary::Primary};
 use crate::base::stable_sort::Order;

@@ -5,7 +5,7 @@ use super::{Error, Revision, Store};
 use crate::{base::hash::sum::crc32c, etcd::backend::Bucket};
 use std::collections::BTreeSet;
 
-/// The result of [`Store::hash`].
+/// The result of `Store::hash`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct KeyHash {
     /// CRC-32C over the bucket's name, then key and value of each row that counts.

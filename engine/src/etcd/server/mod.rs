@@ -3,16 +3,16 @@
 //! Its inputs are ticks, messages, finished disk writes and requests ([`Input`]). Its outputs are effects that the world carries
 //! out ([`Effect`]). An input leaves no hidden work behind, except requests that are waiting for their answer.
 //!
-//! A write goes through the log ([`propose`], [`raft_loop`], [`apply`]). A linearizable read asks for the commit index instead
+//! A write goes through the log (`propose`, [`raft_loop`], `apply`). A linearizable read asks for the commit index instead
 //! ([`read`]) and waits until that index is
-//! applied; [`read_mode`] has three other ways. Membership changes go through the log too: [`membership`] checks them, and
-//! [`membership::cluster`] applies them.
+//! applied; `read_mode` has three other ways. Membership changes go through the log too: [`membership`] checks them, and
+//! `membership::cluster` applies them.
 //!
 //! # Parts
 //!
 //! [`read`], [`lease`], [`watch`], [`membership`], `forward` and `leader_move` each own their state and don't know the server. Their
 //! methods take what they need, put their effects into the context (`cx`), and return what another part has to do. [`EtcdServer`]
-//! joins them: for inputs and timers in [`etcd_server`], for requests in `v3_server`, and for committed entries in `apply::entry`.
+//! joins them: for inputs and timers in `etcd_server`, for requests in `v3_server`, and for committed entries in `apply::entry`.
 //! Work that needs several parts borrows just those: a `Proposer` puts entries into the log, and a `Storage` writes files.
 //!
 //! # What blocks what
@@ -31,8 +31,8 @@
 //! | rafthttp | Sends one message after the other to each peer, and snapshots on a connection of their own. | Links keep their order. Messages that arrive together are received together ([`Input::Receive`]). |
 //! | `lessor.runLoop` | Looks for expired leases every 500 ms and revokes 1000 a second. A leader that hasn't ticked lately leaves them alone. | [`lease`], by a timer while there are leases |
 //! | `syncWatchersLoop`, `syncVictimsLoop` | Run every 100 ms and 10 ms, for 512 watchers and 1000 revisions a round. | [`watch`], by a timer while a watcher is behind |
-//! | `scheduleCompaction` | Deletes 1000 rows, then pauses for 10 ms. | [`maintenance::compact`] |
-//! | the compactor | Compares the clock with the period. The leader asks for the compaction. | [`maintenance::upkeep`] |
+//! | `scheduleCompaction` | Deletes 1000 rows, then pauses for 10 ms. | `maintenance::compact` |
+//! | the compactor | Compares the clock with the period. The leader asks for the compaction. | `maintenance::upkeep` |
 //! | `monitorKVHash`, `monitorCompactHash` | The leader compares hashes with its peers, if the flags ask for it. | `corrupt`, by timers |
 //! | the backend | Commits every 100 ms and applies nothing meanwhile. | [`storage::database`], by a timer while there's something to commit. Applying continues. |
 //!

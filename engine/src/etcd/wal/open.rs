@@ -49,7 +49,7 @@ pub fn discover(files: &BTreeMap<String, Vec<u8>>) -> Result<Vec<Snapshot>, Open
 
 /// Reads the log in `files` (a member's whole data directory, or only its WAL) from the snapshot `start` on,
 /// and cuts off a torn end. `ops` receives the resulting changes on disk. To write to the log afterwards,
-/// call [`Wal::prepare`] first.
+/// call `Wal::prepare` first.
 pub fn open(
     files: &BTreeMap<String, Vec<u8>>,
     start: &Snapshot,

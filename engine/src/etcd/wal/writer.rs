@@ -52,7 +52,7 @@ impl Held {
 
 impl Wal {
     /// Creates a new log. The first segment is written under a temporary name and renamed once it's safely on
-    /// disk, so there's never an incomplete one. For `segment_bytes`, see [`Wal::prepare`].
+    /// disk, so there's never an incomplete one. For `segment_bytes`, see `Wal::prepare`.
     pub fn create<T: From<Trace>>(
         metadata: Metadata,
         segment_bytes: u64,

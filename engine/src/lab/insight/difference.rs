@@ -1,7 +1,7 @@
 //! The first difference between two runs that matters.
 //!
 //! Two runs with other latencies differ in every packet, and that explains nothing. So only milestones are compared, such as a new
-//! leader or a changed key, and they count as the same if they're at most [`SLACK`] apart.
+//! leader or a changed key, and they count as the same if they're at most `SLACK` apart.
 
 use crate::{
     base::{Index, Time},

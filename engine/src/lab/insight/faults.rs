@@ -1,7 +1,7 @@
 //! The faults of the network and of clocks, and when they ended. They follow from the actions alone, whatever moment the playhead
 //! is at.
 //!
-//! This module doesn't know what an action does. [`Network::act`] and [`clock_after`] know it, and are applied to a network in
+//! This module doesn't know what an action does. `Network::act` and `clock_after` know it, and are applied to a network in
 //! which no packet ever travels. This module only remembers which action broke what.
 
 pub use crate::sim::Reach;

@@ -6,9 +6,9 @@
 //! of questions:
 //!
 //! - *Why not yet?* No event records what didn't happen. The answer is worked out from the present state of the world: which
-//!   members are needed ([`why::voters`]), which are missing, and what blocks each of them ([`why::between`]). This explains why no member
-//!   leads ([`why::leader`]), why an entry isn't committed ([`why::entry`]), why a read waits ([`why::read`]), why a watch gets no events
-//!   ([`why::watch`]), why a lease still exists ([`why::lease`]), and why a transaction did its "else" ([`txn`]). [`why::waiting`] lists
+//!   members are needed ([`why::voters`]), which are missing, and what blocks each of them (`why::between`). This explains why no member
+//!   leads ([`why::leader`]), why an entry isn't committed (`why::entry`), why a read waits ([`why::read`]), why a watch gets no events
+//!   (`why::watch`), why a lease still exists (`why::lease`), and why a transaction did its "else" ([`txn`]). [`why::waiting`] lists
 //!   everything else that's pending.
 //! - *How did it go?* What has happened is recorded with its reasons. [`path`] picks the moments that belong to one request,
 //!   [`story`] tells them and the rest of a member's life in steps for a beginner,

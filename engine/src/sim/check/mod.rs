@@ -15,7 +15,7 @@
 //! - *leases keep their time*: by the leader's clock, no lease ends before its time or long after it;
 //! - *work under a lock is kept*: no client overwrites what another one has done in the meantime.
 //!
-//! Two more properties aren't promises. They keep a cluster calm, see [`calm`]:
+//! Two more properties aren't promises. They keep a cluster calm, see `calm`:
 //!
 //! - *undisturbed leadership*: a healthy leader isn't deposed by a member without need;
 //! - *leadership of a quorum*: a leader that no quorum answers doesn't lead for long.

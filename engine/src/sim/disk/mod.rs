@@ -280,7 +280,7 @@ impl Disk {
         self.paths(prefix).map(|path| (path.to_string(), self.read(path))).collect()
     }
 
-    /// How many sectors were changed and not synced. [`Torn`] can't keep more than that.
+    /// How many sectors were changed and not synced. `Torn` can't keep more than that.
     pub fn dirty_sectors(&self) -> u64 {
         let named = self.durable_names.values().filter_map(|id| self.files.get(id));
         named.map(|file| file.dirty().len() as u64).sum()

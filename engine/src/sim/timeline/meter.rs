@@ -1,4 +1,4 @@
-//! What's measured while a world is recorded: each member's [`Gauges`] every [`EVERY`] of virtual time, and what was counted
+//! What's measured while a world is recorded: each member's [`Gauges`] every `EVERY` of virtual time, and what was counted
 //! since the start. A Prometheus scrape collects much the same, less often.
 
 use crate::{

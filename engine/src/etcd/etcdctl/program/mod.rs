@@ -1,7 +1,7 @@
 //! Commands that run until something ends them. They send requests, watch, wait and send more requests. They follow
 //! `client/v3/concurrency` and the loops in `etcdctl`.
 //!
-//! A program is a value. It receives events ([`ProgramEvent`]) and returns the actions that it wants ([`ClientEffect`]); the
+//! A program is a value. It receives events (`ProgramEvent`) and returns the actions that it wants (`ClientEffect`); the
 //! simulated client carries them out. etcd's store has no locks: a lock is a key with a lease, and the order in which
 //! such keys were created decides who holds it. Once you know that, you can read `mutex.rs` and build other recipes
 //! from the same parts. `worker.rs` and `service.rs` are two that etcdctl doesn't have, and `example.rs` has the

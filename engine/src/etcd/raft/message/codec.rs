@@ -16,7 +16,7 @@ pub(crate) fn put_entry(out: &mut Vec<u8>, entry: &Entry) {
     put_bytes_nonempty(out, 4, &entry.data);
 }
 
-/// Returns the number of bytes that [`put_entry`] writes. Raft's size limits count these bytes
+/// Returns the number of bytes that `put_entry` writes. Raft's size limits count these bytes
 /// (`raftpb.Entry.Size`).
 pub fn entry_size(entry: &Entry) -> u64 {
     let data = entry.data.len() as u64;

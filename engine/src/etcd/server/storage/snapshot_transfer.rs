@@ -12,7 +12,7 @@
 //! raft, and continues by probing. If there's no news for 5 s, the transfer counts as failed. The log isn't compacted during a
 //! transfer, nor for 30 s after it arrived, because the follower would immediately need another snapshot.
 //!
-//! The duration of a transfer depends on its size ([`snapshot_time`]). Until it ends, the sender keeps the pages that it's
+//! The duration of a transfer depends on its size (`snapshot_time`). Until it ends, the sender keeps the pages that it's
 //! reading, so new writes can't reuse them.
 
 use super::snapshot::{put_file, record_of};

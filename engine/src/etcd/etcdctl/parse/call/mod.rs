@@ -83,7 +83,7 @@ pub struct Call {
 /// How the answer is printed.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Show {
-    /// The release that prints. It's set when the command starts: see [`Call::for_release`].
+    /// The release that prints. It's set when the command starts: see `Call::for_release`.
     pub release: &'static Release,
     /// `--write-out`
     pub format: Format,

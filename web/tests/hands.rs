@@ -4,6 +4,7 @@ use crate::{
     rows::{faults, random_line},
     support::tab::Tab,
 };
+use account::survey::{foremost, servers};
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::mvcc::Revision,
@@ -24,7 +25,6 @@ use model::{
             Selection,
             clock::wait::Wait,
             composer::{Composer, Verb},
-            survey::{foremost, servers},
         },
         lesson::session::Phase,
         msg::{GestureMsg, LessonMsg, Msg},

@@ -7,6 +7,7 @@ use crate::{
         words::{EN, N1},
     },
 };
+use account::steps::{Step, StepKind, rounds::Reason};
 use engine::lab::lesson::{Lesson, LessonKind};
 use engine::{
     base::{MachineId, Time},
@@ -36,7 +37,6 @@ use model::{
     scene::{ElementKind, Scene, Style, Theme},
     state::{
         State,
-        lab::steps::{Step, StepKind, rounds::Reason},
         lesson::session::Phase,
         msg::{LessonMsg, Msg},
         ui::{Room, level::Level},

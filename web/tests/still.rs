@@ -4,10 +4,10 @@ use crate::support::{
     random_run::{at_moments_of_run, runs},
     tab::Tab,
 };
+use account::steps::{Rank, StepKind, Zoom};
 use model::{
     scene::{Axis, ElementKind, Id, Rect, Ring, Scene},
     state::{
-        lab::steps::{Rank, StepKind, Zoom},
         msg::Msg,
         ui::{Room, level::Level},
     },

@@ -1,7 +1,8 @@
 //! The addresses that the core of the browser tests opens are all views, and all kinds of link.
 
 use crate::support::tab::Tab;
-use model::state::ui::level::{Level, Part, Tool};
+use account::Part;
+use model::state::ui::level::{Level, Tool};
 
 fn addresses() -> impl Iterator<Item = &'static str> {
     let lines = include_str!("../../e2e/tests/given/addresses.txt").lines();

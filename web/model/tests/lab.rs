@@ -1,5 +1,6 @@
 //! The output of the lab doesn't depend on the speed of time.
 
+use account::steps::{Step, StepKind};
 use engine::{
     base::Time,
     lab::script::{Command, hint::Hint},
@@ -10,7 +11,6 @@ use model::{
     state::lab::{
         Lab,
         clock::playback::{PauseWhen, SPEEDS},
-        steps::{Step, StepKind},
         terminal::scrollback::{FIRST, LineKind},
     },
 };

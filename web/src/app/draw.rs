@@ -5,6 +5,7 @@ use crate::{
     browser::{device, dom, loaded},
     views::page::{self, view::View},
 };
+use account::steps::Step;
 use engine::{base::Time, sim::MomentId};
 use model::{
     present::{
@@ -14,7 +15,7 @@ use model::{
     },
     state::{
         State,
-        lab::{Selection, steps::Step, terminal::scrollback::Scrollback},
+        lab::{Selection, terminal::scrollback::Scrollback},
         ui::{Dialog, Why, level::Level},
     },
     text::Words,

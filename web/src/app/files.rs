@@ -3,6 +3,7 @@
 
 use super::App;
 use crate::views::files::{self, DataDir, Opened};
+use account::{Part, survey::is_removed};
 use engine::{
     base::MachineId,
     etcd::{
@@ -20,11 +21,11 @@ use engine::{
 use model::state::{
     State,
     files::FilesMsg,
-    lab::{Lab, memory, survey::is_removed, terminal::scrollback::FIRST},
+    lab::{Lab, memory, terminal::scrollback::FIRST},
     msg::Msg,
     ui::{
         Dialog, Sight,
-        level::{Level, Part},
+        level::Level,
         notice::{Noticed, Refusal},
     },
 };

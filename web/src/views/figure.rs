@@ -1,6 +1,7 @@
 //! The picture of any level without its controls, in any size: for paper, a slide or a GIF.
 
 use crate::views::pictures::{inside::closeup, lanes, programs::ProgramsPicture, stage::Picture};
+use account::Part;
 use model::{
     present::{
         cluster,
@@ -12,10 +13,7 @@ use model::{
     scene::{Scene, Theme},
     state::{
         State,
-        ui::{
-            Room,
-            level::{Level, Part},
-        },
+        ui::{Room, level::Level},
     },
     text::Words,
 };

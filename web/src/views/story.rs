@@ -7,6 +7,7 @@ use crate::{
         tools,
     },
 };
+use account::survey::recent_acts;
 use engine::{
     etcd::etcdctl::Call,
     lab::{
@@ -22,7 +23,7 @@ use model::{
     present::{pictures::parts::staging::staging, tools::why::named_decision},
     state::{
         State,
-        lab::{Lab, survey::recent_acts},
+        lab::Lab,
         msg::{Msg, StoryMsg},
         story::cursor::StoryCursor,
     },

@@ -1,6 +1,7 @@
 //! The idea of each challenge, written a second time. These read the members' logs and stores and
 //! what the clients hold, while a goal reads clauses and traces.
 
+use account::survey::servers;
 use engine::{
     base::{Bytes, Index, MachineId, Term, Time},
     etcd::{
@@ -11,7 +12,6 @@ use engine::{
     lab::script::leader,
     sim::{Action, ClientId, Peer, RequestId, World, timeline::Timeline},
 };
-use model::state::lab::survey::servers;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Sees the run after each moment, and returns true once the idea is carried out.

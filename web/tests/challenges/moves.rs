@@ -1,5 +1,6 @@
 //! The moves that the page offers for a cluster, as lines of commands.
 
+use account::survey::foremost;
 use engine::{
     base::MachineId,
     etcd::server::EtcdServer,
@@ -7,13 +8,12 @@ use engine::{
 };
 use model::{
     present::{
-        cluster::{frame, frame::Frame},
+        cluster::frame::{self, Frame},
         pictures::handles::sides,
     },
     state::lab::{
         Selection,
         composer::{Composer, LeaseRequest, Verb},
-        survey::foremost,
     },
     text::Words,
 };

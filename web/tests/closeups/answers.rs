@@ -6,6 +6,7 @@ use crate::support::{
     random_run::{at_moments_of_run, runs},
     words::{EN, fill_gap, gaps, has_phrase},
 };
+use account::{Part, steps::Steps};
 use engine::{
     base::{MachineId, Sink},
     etcd::{
@@ -21,8 +22,8 @@ use model::{
         parts::label,
     },
     state::{
-        lab::{Lab, steps::Steps, terminal::scrollback::FIRST},
-        ui::{level::Part, options::Choice},
+        lab::{Lab, terminal::scrollback::FIRST},
+        ui::options::Choice,
     },
 };
 use std::collections::BTreeSet;

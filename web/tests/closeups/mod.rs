@@ -13,6 +13,7 @@ use crate::{
         words::{EN, N2, has_phrase},
     },
 };
+use account::{Part, steps::Steps};
 use answers::check_answers;
 use engine::{
     base::{MachineId, Rng},
@@ -29,10 +30,7 @@ use model::{
         watch::Group,
     },
     scene::{Hue, Shape, Style, Theme},
-    state::{
-        lab::{Lab, steps::Steps},
-        ui::{level::Part, options::Choice},
-    },
+    state::{lab::Lab, ui::options::Choice},
     text::Words,
 };
 use web::views::pictures::{

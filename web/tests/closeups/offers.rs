@@ -8,6 +8,7 @@ use crate::{
         words::{EN, fill_gap, has_phrase},
     },
 };
+use account::Part;
 use model::{
     present::{
         pictures::closeup::{
@@ -22,10 +23,7 @@ use model::{
     state::{
         lab::composer::{Composer, LeaseRequest, Verb, unused_lease},
         msg::{GestureMsg, Msg},
-        ui::{
-            level::{Level, Part},
-            options::Choice,
-        },
+        ui::{level::Level, options::Choice},
     },
 };
 use web::views::pictures::inside::closeup::CloseUp;

@@ -6,6 +6,7 @@ use crate::support::{
     random_run::{at_moments_of_run, runs},
     words::EN,
 };
+use account::Part;
 use engine::{
     base::{MachineId, Rng, Sink},
     etcd::{
@@ -28,7 +29,7 @@ use model::{
         parts::Label,
     },
     scene::{Element, ElementKind, Inner, Shape, Style},
-    state::{lab::Lab, ui::level::Part},
+    state::lab::Lab,
 };
 use std::collections::BTreeMap;
 use web::views::pictures::inside::closeup::CloseUp;

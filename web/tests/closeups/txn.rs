@@ -8,13 +8,14 @@ use crate::{
         words::{EN, fill_gap},
     },
 };
+use account::Part;
 use engine::base::{MachineId, Rng};
 use model::{
     present::pictures::closeup::offers::OfferKind,
     state::{
         lab::composer::{Composer, Condition, Verb},
         msg::Msg,
-        ui::level::{Level, Part},
+        ui::level::Level,
     },
 };
 use std::collections::BTreeSet;

@@ -5,6 +5,7 @@ use crate::support::{
     tab::Tab,
     words::{EN, fill_gap, has_phrase},
 };
+use account::{steps::StepKind, survey::servers};
 use engine::{
     base::MachineId,
     etcd::{raft::Role, server::EtcdServer},
@@ -21,8 +22,6 @@ use model::{
         lab::{
             composer::{Composer, Verb},
             experiment::Shortcut,
-            steps::StepKind,
-            survey::servers,
         },
         msg::{GestureMsg, Msg},
         ui::{Room, level::Level},

@@ -8,6 +8,7 @@ use crate::support::{
     tab::Tab,
     words::{EN, has_phrase},
 };
+use account::steps::StepKind;
 use engine::{
     base::{MachineId, Time},
     lab::insight::spans::MemberState,
@@ -28,7 +29,7 @@ use model::{
     },
     scene::{Element, Rect, Scene, Theme},
     state::{
-        lab::{composer::unused_lease, steps::StepKind},
+        lab::composer::unused_lease,
         msg::Msg,
         ui::lanes::{LanesMsg, Scope},
     },

@@ -6,6 +6,7 @@ use crate::support::{
     tab::{Tab, lesson},
     words::{ANY, EN, N3, fill_gap, has_phrase},
 };
+use account::survey::{new_client, servers};
 use engine::base::Time;
 use model::{
     present::pictures::programs::{
@@ -16,11 +17,7 @@ use model::{
         traffic::TrafficKind,
     },
     scene::{Element, ElementKind, Layer, Rect, Scene, Shape, StorePart, TYPE_SIZE, Theme},
-    state::{
-        State,
-        lab::survey::{new_client, servers},
-        msg::LessonMsg,
-    },
+    state::{State, msg::LessonMsg},
     text::Words,
 };
 use web::views::pictures::programs::ProgramsPicture;

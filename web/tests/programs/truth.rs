@@ -1,6 +1,7 @@
 //! Over random runs, each belief, key and lease in the picture is checked against the engine.
 
 use super::{ROOMS, after, flaws, texts};
+use account::survey::servers;
 use engine::{
     base::{Rng, Sink},
     etcd::{
@@ -12,14 +13,15 @@ use engine::{
     sim::World,
 };
 use model::{
-    present::pictures::programs::{
-        ProgramView,
-        history::ClientHistory,
-        store::{Etcd, KeyView},
+    present::pictures::{
+        programs::{
+            ProgramView,
+            history::ClientHistory,
+            store::{Etcd, KeyView},
+        },
+        rows::store::History,
     },
-    present::pictures::rows::store::History,
     scene::{Hue, Style, Theme},
-    state::lab::survey::servers,
     text::Words,
 };
 use std::collections::BTreeMap;

@@ -5,6 +5,7 @@ use crate::{
     closeups::printed,
     support::{tab::Tab, words::EN},
 };
+use account::steps::rounds::{Decision, Probe, ProbeResult, Reason, Round, Vote};
 use engine::{
     base::{MachineId, NONE, Rng},
     etcd::raft::{
@@ -23,12 +24,7 @@ use model::{
     },
     scene::{ElementKind, Rect, Scene, Theme},
     state::{
-        lab::{
-            Lab,
-            experiment::Shortcut,
-            newest,
-            steps::rounds::{Decision, Probe, ProbeResult, Reason, Round, Vote},
-        },
+        lab::{Lab, experiment::Shortcut, newest},
         msg::{GestureMsg, LessonMsg},
     },
     text::Words,

@@ -366,7 +366,7 @@ fn only_the_views_of_lessons_and_slides_read_a_lessons_session() {
 
 /// The files of the page that may look into a trace. Pictures and headlines read steps and state, so
 /// each fact is worked out once. This list only shrinks.
-const TRACE_READERS: [&str; 15] = [
+const TRACE_READERS: [&str; 7] = [
     // the rule behind each decision, for the Why panel
     "explain/mod.rs",
     "explain/raft.rs",
@@ -376,14 +376,6 @@ const TRACE_READERS: [&str; 15] = [
     "present/tools/why.rs",
     // a recording has no bodies, so only its receiver's decisions tell what a message said
     "present/pictures/lanes/message.rs",
-    "state/lab/decisions/command.rs",
-    "state/lab/decisions/member.rs",
-    "state/lab/steps/consensus.rs",
-    "state/lab/steps/leases.rs",
-    "state/lab/steps/reader.rs",
-    "state/lab/steps/request.rs",
-    "state/lab/steps/rounds.rs",
-    "state/lab/steps/watch.rs",
 ];
 
 #[test]
@@ -406,7 +398,7 @@ fn only_a_few_files_of_the_page_look_into_a_trace() {
     }
 
     readers.retain(|name| !TRACE_READERS.contains(name));
-    assert!(readers.is_empty(), "{readers:?} must read steps, or ask `state/lab/decisions`");
+    assert!(readers.is_empty(), "{readers:?} must read steps, or ask `account::decisions`");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The levels of the stage: their addresses, and their use with a keyboard, a screen reader and the system's preferences.
 
+use account::Part;
 use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
@@ -9,7 +10,7 @@ use e2e::{
     },
     words::EN,
 };
-use model::state::ui::level::{Part, Tool};
+use model::state::ui::level::Tool;
 use serde_json::{Value, json};
 use std::{cell::Cell, fs};
 

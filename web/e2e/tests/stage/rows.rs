@@ -1,5 +1,6 @@
 //! All members side by side in a real browser: the ways there, what moves, and what you can choose.
 
+use account::Part;
 use e2e::{
     Browser, Scheme, Site, Viewport,
     browser::Answer,
@@ -12,7 +13,7 @@ use e2e::{
 };
 use model::{
     present::{headline::change::ChangeKind, pictures::rows::narration::Remark},
-    state::{story::stories::StoryId, ui::level::Part},
+    state::story::stories::StoryId,
 };
 use serde_json::json;
 

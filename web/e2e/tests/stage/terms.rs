@@ -1,12 +1,13 @@
 //! The logs alone, and the choice of a candidate in Figure 7.
 
+use account::steps::rounds::Reason;
 use e2e::{
     browser::Answer,
     lab::{led, run},
     level::learn,
     words::EN,
 };
-use model::state::{lab::steps::rounds::Reason, ui::options::Half};
+use model::state::ui::options::Half;
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]

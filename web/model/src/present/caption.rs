@@ -9,15 +9,15 @@ use super::{
 };
 use crate::state::{
     State,
-    lab::{
-        steps::{Step, StepKind},
-        survey::recent_acts,
-    },
     lesson::{
         figure::{Control, FigureRun},
         session::{LessonSession, Phase},
     },
     ui::level::Level,
+};
+use account::{
+    steps::{Step, StepKind},
+    survey::recent_acts,
 };
 use engine::{
     base::{ClientId, MachineId, Name},

@@ -9,10 +9,10 @@ use crate::state::{
         Lab,
         clock::wait::{HANGS_AFTER, leader},
         composer::{Composer, Verb, unused_lease},
-        survey::{foremost, needs_login, reaches_majority, recent_acts},
     },
     msg::{GestureMsg, Msg},
 };
+use account::survey::{foremost, needs_login, reaches_majority, recent_acts};
 use engine::{
     base::MachineId,
     etcd::server::Request,

@@ -4,9 +4,12 @@ use super::{
     bidi::isolate,
     entry::{self, short},
 };
-use crate::state::lab::decisions::command::{ended_commands, ended_requests};
-use crate::state::lab::{Lab, survey::recent_acts};
+use crate::state::lab::Lab;
 use crate::state::{State, demo::deck::Slide};
+use account::{
+    decisions::command::{ended_commands, ended_requests},
+    survey::recent_acts,
+};
 use engine::{
     base::MachineId,
     etcd::{

@@ -2,7 +2,7 @@
 //!
 //! A restored directory belongs to a new cluster, whose members are those of `--initial-cluster`. By default, that's only one.
 
-use crate::state::lab::survey::recent_acts;
+use account::survey::recent_acts;
 use engine::{
     base::{MachineId, quote::lossy},
     etcd::{

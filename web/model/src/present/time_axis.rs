@@ -4,11 +4,9 @@
 use crate::{
     explain::rule::Rule,
     present::tools::why::decision_of_clause,
-    state::{
-        lab::{Lab, steps::Step},
-        lesson::bet::Plan,
-    },
+    state::{lab::Lab, lesson::bet::Plan},
 };
+use account::steps::Step;
 use engine::{
     base::{MachineId, Time},
     lab::script::Clause,

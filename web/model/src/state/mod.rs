@@ -38,10 +38,11 @@ pub mod story;
 pub mod ui;
 mod update;
 
+use account::{Part, survey::recent_acts};
 use address::{bar::AddressBar, open::Arrival};
 use engine::{base::MachineId, etcd::server::Request, lab::script::TERMINAL};
 use guide::Guide;
-use lab::{Lab, Viewing, steps::Zoom, survey::recent_acts};
+use lab::{Lab, Viewing};
 use learn::library::Library;
 use lesson::{article::Article, autoplay::Autoplay};
 use std::rc::Rc;
@@ -53,7 +54,7 @@ use storage::{
 };
 use ui::{
     UiState,
-    level::{Level, Part},
+    level::Level,
     notice::{Notice, Noticed},
     panes::TerminalPane,
 };
@@ -168,7 +169,7 @@ impl State {
         let has_menu = ui.member_menu.is_some() || ui.dialog.is_some() || ui.pointed.is_some();
         let is_inside = matches!(ui.level, Level::Member | Level::Part(_));
         Viewing {
-            zoom: Zoom::new(ui.level, if is_inside { self.member() } else { None }),
+            zoom: ui.level.zoom(if is_inside { self.member() } else { None }),
             is_presented: ui.presenting,
             has_terminal: ui.shows_terminal(),
             is_occupied: is_at_task || is_typing || has_menu || ui.is_interacting,

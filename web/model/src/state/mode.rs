@@ -4,14 +4,12 @@ use super::{
     State,
     demo::deck::Deck,
     guide::Guide,
-    lab::{
-        composer::{Composer, has_write},
-        survey::recent_acts,
-    },
+    lab::composer::{Composer, has_write},
     lesson::session::{LessonSession, Phase},
     story::{cursor::StoryCursor, stories::Plot},
     ui::{level::Level, panes::Width},
 };
+use account::survey::recent_acts;
 use engine::{lab::lesson::Lesson, sim::MomentId};
 
 #[derive(Clone, Copy)]

@@ -17,12 +17,13 @@ use super::{
     ui::{
         Dialog, Room, Theme,
         lanes::LanesMsg,
-        level::{Level, Part},
+        level::Level,
         notice::Notice,
         options::{Choice, Options},
         pointed::Pointed,
     },
 };
+use account::Part;
 use engine::{
     base::{MachineId, Time},
     lab::{insight::rehearsal::Setup, lesson::Lesson, script::Command},

@@ -1,14 +1,12 @@
 //! Finds the words for a step. The headline, the trail and screen readers all use these.
 
 use super::Words;
-use crate::{
-    present::{
-        bidi::isolate_arguments, headline::change::ChangeKind, pictures::rows::store::FIRST_CHANGE,
-    },
-    state::lab::steps::{
-        Discard, Rank, Step, StepKind,
-        rounds::{Reason, Vote},
-    },
+use crate::present::{
+    bidi::isolate_arguments, headline::change::ChangeKind, pictures::rows::store::FIRST_CHANGE,
+};
+use account::steps::{
+    Discard, Rank, Step, StepKind,
+    rounds::{Reason, Vote},
 };
 use engine::{
     base::{ClientId, MachineId},

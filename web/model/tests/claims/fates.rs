@@ -2,6 +2,7 @@
 
 use super::{claim, variant};
 use crate::support::random_run::{BACKUP, recovery_line, runs, visitors_line};
+use account::survey::recent_acts;
 use engine::{
     base::Rng,
     lab::{
@@ -26,7 +27,7 @@ use model::{
             },
         },
     },
-    state::lab::{Lab, survey::recent_acts, terminal::scrollback::FIRST},
+    state::lab::{Lab, terminal::scrollback::FIRST},
 };
 use std::collections::BTreeSet;
 

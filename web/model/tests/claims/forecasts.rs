@@ -3,9 +3,10 @@
 
 use super::{claim, judge, three};
 use crate::support::words::{EN, has_phrase};
+use account::survey::servers;
 use model::{
     present::headline::request::Asked,
-    state::lab::{Lab, survey::servers, terminal::scrollback::FIRST},
+    state::lab::{Lab, terminal::scrollback::FIRST},
     text::Words,
 };
 use std::collections::BTreeSet;

@@ -2,6 +2,7 @@
 
 use super::{said, three, true_claim};
 use crate::support::words::{ANY, EN, N1, N2, N3, N4, fill_gap, has_phrase};
+use account::survey::servers;
 use engine::{
     base::{MachineId, Name},
     etcd::server::RpcError,
@@ -20,7 +21,6 @@ use model::{
         Lab,
         clock::wait::{Wait, leader},
         composer::unused_lease,
-        survey::servers,
         terminal::scrollback::FIRST,
     },
     text::Words,

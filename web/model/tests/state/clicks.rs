@@ -1,14 +1,12 @@
 //! One Undo takes back one click.
 
 use crate::support::tab::Tab;
+use account::survey::{recent_acts, servers};
 use engine::{base::MachineId, lab::script::syntax::print};
 use model::{
     present::suggest::restarts,
     state::{
-        lab::{
-            experiment::Shortcut,
-            survey::{recent_acts, servers},
-        },
+        lab::experiment::Shortcut,
         msg::{GestureMsg, LessonMsg, Msg},
     },
 };

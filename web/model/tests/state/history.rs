@@ -1,13 +1,14 @@
 //! The address, the browser's history, reloads and frames.
 
 use crate::support::tab::{Tab, Window, lesson, two_minutes};
+use account::Part;
 use model::state::{
     learn::LearnMsg,
     msg::{LessonMsg, Msg, StoryMsg},
     story::stories::StoryId,
     ui::{
         learn::LearnPage,
-        level::{Level, Part, Tool},
+        level::{Level, Tool},
         notice::Noticed,
     },
 };

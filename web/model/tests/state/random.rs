@@ -1,6 +1,7 @@
 //! Random visits. Whatever the visitor does, five things hold afterwards. `VISITS` sets how many there are, and `VISIT` picks one.
 
 use crate::support::tab::{EXAM, Tab, lesson, two_minutes};
+use account::Part;
 use engine::{
     base::{MachineId, Rng},
     lab::{
@@ -25,7 +26,7 @@ use model::state::{
     ui::{
         Dialog,
         learn::{LearnPage, TopicId},
-        level::{Level, Part, Tool},
+        level::{Level, Tool},
     },
 };
 use std::collections::{BTreeMap, BTreeSet};

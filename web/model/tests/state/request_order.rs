@@ -4,6 +4,7 @@ use crate::support::{
     tab::Tab,
     words::{ANY, EN, has_phrase},
 };
+use account::{steps::StepKind, survey::recent_acts};
 use engine::{
     base::{MachineId, Time},
     lab::script::{self, syntax::print},
@@ -13,8 +14,6 @@ use model::{
     state::{
         lab::{
             composer::{Composer, Verb},
-            steps::StepKind,
-            survey::recent_acts,
             terminal::scrollback::FIRST,
         },
         msg::{GestureMsg, Msg},

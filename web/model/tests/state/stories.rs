@@ -1,11 +1,12 @@
 //! Stories leave the visitor's run alone, and typed requests get their answers.
 
 use crate::support::tab::Tab;
+use account::Part;
 use engine::base::MachineId;
 use model::state::{
     msg::{Msg, StoryMsg},
     story::stories::{StandIn, StoryId},
-    ui::level::{Level, Part},
+    ui::level::Level,
 };
 
 fn begin(tab: &mut Tab, story_id: StoryId) -> Option<StandIn> {

@@ -4,6 +4,7 @@ use crate::support::{
     tab::Tab,
     words::{EN, N1, N4, fill_gap, has_phrase},
 };
+use account::steps::StepKind;
 use engine::{
     base::{MachineId, Time},
     lab::script,
@@ -14,12 +15,9 @@ use model::{
         headline::{claim, request::Asked},
     },
     state::{
-        lab::{
-            clock::{
-                playback::{AUTO, EVERY_STEP, SPEEDS, Speed},
-                wait::Wait,
-            },
-            steps::StepKind,
+        lab::clock::{
+            playback::{AUTO, EVERY_STEP, SPEEDS, Speed},
+            wait::Wait,
         },
         msg::{GestureMsg, Msg},
     },

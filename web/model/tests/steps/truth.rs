@@ -4,6 +4,13 @@ use crate::support::{
     random_run::{at_moments_of_run, runs},
     words::{EN, N1, N2, N4, fill_gap, has_phrase},
 };
+use account::{
+    steps::{
+        Discard, Rank, Step, StepKind, Zoom,
+        rounds::{Decision, Reason, RoundLog, Vote},
+    },
+    survey::{is_quorum, recent_acts},
+};
 use engine::{
     base::{ClientId, Index, MachineId, Term, Time},
     etcd::{
@@ -20,14 +27,7 @@ use engine::{
 };
 use model::{
     present::{cluster::frame, headline::claim},
-    state::lab::{
-        Lab, newest,
-        steps::{
-            Discard, Rank, Step, StepKind, Zoom,
-            rounds::{Decision, Reason, RoundLog, Vote},
-        },
-        survey::{is_quorum, recent_acts},
-    },
+    state::lab::{Lab, newest},
     text::Words,
 };
 use std::collections::BTreeSet;

@@ -5,6 +5,7 @@ use crate::support::{
     tab::Tab,
     words::{EN, N1, N4, fill_gap},
 };
+use account::steps::{StepKind, Turn, Zoom};
 use engine::base::MachineId;
 use model::{
     present::{
@@ -15,10 +16,7 @@ use model::{
             rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
         },
     },
-    state::{
-        lab::steps::{StepKind, Turn, Zoom},
-        msg::{LessonMsg, Msg},
-    },
+    state::msg::{LessonMsg, Msg},
     text::Words,
 };
 

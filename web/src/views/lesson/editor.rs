@@ -8,6 +8,7 @@ use crate::{
     },
     ui::{icon, prose::in_order, send, translatable},
 };
+use account::Part;
 use engine::base::MachineId;
 use model::{
     present::entry::short,
@@ -19,7 +20,7 @@ use model::{
         },
         lab::Selection,
         msg::{LessonMsg, Msg},
-        ui::level::{Level, Part},
+        ui::level::Level,
     },
     text::Words,
 };

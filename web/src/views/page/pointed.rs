@@ -11,6 +11,7 @@ use crate::{
     },
     views::pictures::parts::content,
 };
+use account::survey::{foremost, new_client, renewer, servers};
 use engine::{
     etcd::mvcc::Revision,
     lab::script::{self, Command, TERMINAL},
@@ -20,10 +21,7 @@ use model::{
     present::{entry::EntryContent, pictures::handles::subject},
     scene::{Axis, ElementKind, Id},
     state::{
-        lab::{
-            composer::{Composer, Verb},
-            survey::{foremost, new_client, renewer, servers},
-        },
+        lab::composer::{Composer, Verb},
         msg::{GestureMsg, Msg},
         story::stories::StoryId,
         ui::{

@@ -5,6 +5,7 @@ use crate::{
     ui::send,
     views::{page::view::View, story::sentence},
 };
+use account::survey::recent_acts;
 use engine::sim::Action;
 use model::{
     present::{
@@ -12,7 +13,7 @@ use model::{
         pictures::ring::has_load,
     },
     state::{
-        lab::{clock::pace::Motion, survey::recent_acts},
+        lab::clock::pace::Motion,
         msg::Msg,
         ui::level::{Level, Tool},
     },

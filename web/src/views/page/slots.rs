@@ -24,6 +24,7 @@ use crate::{
         tools::{Inspector, Panel, Seen, Subject, begun, history, last_event},
     },
 };
+use account::Part;
 use engine::base::SmallSet;
 use engine::{etcd::server::Request, lab::script::complete};
 use model::{
@@ -45,7 +46,7 @@ use model::{
         mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
         ui::{
-            level::{Level, Part, Tab, Tool},
+            level::{Level, Tab, Tool},
             options::Options,
         },
     },

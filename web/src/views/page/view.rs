@@ -1,6 +1,11 @@
 //! The value that the page is drawn from.
 
 use crate::views::files::Opened;
+use account::{
+    Part,
+    steps::Step,
+    survey::{needs_login, recent_acts},
+};
 use engine::sim::{MomentId, check::Violation};
 use model::{
     present::{
@@ -14,17 +19,11 @@ use model::{
         lab::{
             Selection,
             clock::{pace::Motion, playback::Playback, wait::Wait},
-            steps::Step,
-            survey::{needs_login, recent_acts},
         },
         learn::example::ExampleView,
         mode::{HandleVisibility, PageMode},
         storage::runs::EarlierRun,
-        ui::{
-            UiState,
-            level::{Level, Part},
-            panes::Width,
-        },
+        ui::{UiState, level::Level, panes::Width},
     },
     text::Words,
 };

@@ -4,6 +4,7 @@ use crate::{
     browser::dom,
     views::pictures::{player::Timing, spotlight},
 };
+use account::steps::{StepKind, shown_trip};
 use engine::sim::MomentId;
 use model::{
     present::{
@@ -13,11 +14,7 @@ use model::{
     scene::{Element, ElementKind, Flight, Inner, Pace, Rect, Scene},
     state::{
         State,
-        lab::{
-            Lab,
-            clock::pace::Motion,
-            steps::{StepKind, shown_trip},
-        },
+        lab::{Lab, clock::pace::Motion},
         ui::{Sight, level::Level},
     },
     text::Words,

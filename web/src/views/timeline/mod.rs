@@ -13,6 +13,7 @@ use crate::ui::{
     menu::{Group, Item, Menu},
     send, translatable,
 };
+use account::steps::Step;
 use engine::{
     base::Time,
     lab::script::{Command, WhatIf},
@@ -20,12 +21,9 @@ use engine::{
 };
 use model::{
     state::{
-        lab::{
-            clock::{
-                playback::{LISTED_SPEEDS, PauseWhen, Playback, SPEEDS, Speed},
-                wait::Wait,
-            },
-            steps::Step,
+        lab::clock::{
+            playback::{LISTED_SPEEDS, PauseWhen, Playback, SPEEDS, Speed},
+            wait::Wait,
         },
         msg::{GestureMsg, Msg},
         ui::panes::Width,

@@ -1,14 +1,11 @@
 //! The slider over all moments, with a tick at each notable one.
 
 use crate::ui::{send, translatable};
+use account::steps::{Step, StepKind};
 use engine::{base::Time, sim::MomentId};
 use model::{
     stable_sort::Order,
-    state::{
-        lab::steps::{Step, StepKind},
-        msg::Msg,
-        ui::panes::Width,
-    },
+    state::{msg::Msg, ui::panes::Width},
     text::{Span, Words},
 };
 use std::rc::Rc;

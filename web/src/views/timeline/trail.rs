@@ -1,11 +1,11 @@
 //! The steps of the last action, with ‹ and › before them.
 
 use crate::ui::{icon, send, translatable};
+use account::steps::{Rank, Step, StepKind};
 use model::{
     present::pictures::parts::Omitted,
     state::{
         State,
-        lab::steps::{Rank, Step, StepKind},
         msg::{Msg, StoryMsg},
     },
     text::Words,

@@ -26,6 +26,7 @@ mod users;
 pub mod versions;
 mod why;
 
+use account::steps::Step;
 pub(crate) use ask::answer;
 use engine::{
     base::{MachineId, NOWHERE},
@@ -51,7 +52,6 @@ use model::{
         },
     },
     state::{
-        lab::steps::Step,
         msg::Msg,
         ui::{
             level::{Tab, Tool},

@@ -6,6 +6,7 @@ use crate::{
     ui::{icon, prose, send, translatable},
     views::pictures::parts::content,
 };
+use account::steps::Step;
 use engine::{
     base::{NONE, NOWHERE, Names, NodeId},
     lab::insight::{
@@ -14,7 +15,6 @@ use engine::{
     },
     sim::Peer,
 };
-use model::state::lab::steps::Step;
 use model::{
     explain::{
         Decision,

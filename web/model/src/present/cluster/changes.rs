@@ -3,10 +3,8 @@
 //! because a click lets that time pass.
 
 use super::frame::{MemberView, Standing};
-use crate::state::lab::{
-    clock::wait::leader,
-    survey::{needs_login, quorum_size, reaches, reaches_majority},
-};
+use crate::state::lab::clock::wait::leader;
+use account::survey::{needs_login, quorum_size, reaches, reaches_majority};
 use engine::{
     base::MachineId,
     etcd::server::{MemberPromoteRequest, MemberRemoveRequest, MoveLeaderRequest, Request},

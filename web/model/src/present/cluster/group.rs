@@ -2,7 +2,8 @@
 //! answers so far (to a vote, or to the heartbeats of a read), and, at a leader, its Progress for
 //! each peer. A joint configuration has two halves, and both must agree.
 
-use crate::{stable_sort::Order, state::lab::survey::quorum_size};
+use crate::stable_sort::Order;
+use account::survey::quorum_size;
 use engine::{
     base::{Index, Name, Names, NodeId},
     etcd::raft::{self, ProgressState, Raft, tracker::quorum::Majority},

@@ -2,10 +2,10 @@
 //! started, and those that were removed.
 
 use super::frame::{MemberView, Role, Standing};
-use crate::state::{
-    lab::decisions::command::Record,
-    lab::survey::{best_informed, cluster_of, is_removed},
-    story::cursor::has_story,
+use crate::state::story::cursor::has_story;
+use account::{
+    decisions::command::Record,
+    survey::{best_informed, cluster_of, is_removed},
 };
 use engine::{
     base::{MachineId, NodeId},

@@ -10,7 +10,7 @@ pub mod tally;
 use super::pictures::handles::sides::Sides;
 use crate::present::pictures::lanes::message as recorded;
 use crate::stable_sort::Order;
-use crate::state::lab::survey::{is_majority, is_slow, recent_acts};
+use account::survey::{is_majority, is_slow, recent_acts};
 use engine::{
     base::{MachineId, Name, Time},
     etcd::{

@@ -1,7 +1,8 @@
 //! A majority as a tally that fills: for a write, an election and a read.
 
 use super::group;
-use crate::{stable_sort::Order, state::lab::steps::rounds::Round};
+use crate::stable_sort::Order;
+use account::steps::rounds::Round;
 use engine::{
     base::{MachineId, Name, NodeId},
     etcd::raft::Role,

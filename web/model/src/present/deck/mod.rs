@@ -15,15 +15,12 @@ use crate::state::{
         Addition, DeckMsg,
         deck::{Deck, Position, Slide},
     },
-    lab::{
-        Lab,
-        stand_ins::StandIns,
-        steps::{Rank, Step, StepKind},
-    },
+    lab::{Lab, stand_ins::StandIns},
     lesson::clip::MARGIN,
     msg::{GestureMsg, Msg},
     ui::{Sight, level::Level, notice::Noticed},
 };
+use account::steps::{Rank, Step, StepKind};
 use engine::{
     base::{MachineId, Time},
     lab::{

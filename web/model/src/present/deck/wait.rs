@@ -8,13 +8,11 @@
 use super::{Subject, begins_slide, is_start, position_at};
 use crate::state::{
     demo::deck::{Position, Slide},
-    lab::{Lab, steps::Step},
+    lab::Lab,
     lesson::clip::MARGIN,
-    ui::{
-        Sight,
-        level::{Level, Part},
-    },
+    ui::{Sight, level::Level},
 };
+use account::{Part, steps::Step};
 use engine::{
     base::Time,
     lab::lesson::play::MOMENTS_MAX,

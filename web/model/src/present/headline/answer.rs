@@ -3,13 +3,12 @@
 use super::{Situation, effect::Mismatch};
 use crate::{
     present::entry::text,
-    state::lab::{
-        clock::wait::leader,
-        decisions::{command::Record, member::applied_entries},
-        steps::{Step, StepKind},
-        survey::foremost_peer,
-        terminal::scrollback::LineKind,
-    },
+    state::lab::{clock::wait::leader, terminal::scrollback::LineKind},
+};
+use account::{
+    decisions::{command::Record, member::applied_entries},
+    steps::{Step, StepKind},
+    survey::foremost_peer,
 };
 use engine::{
     base::{Index, MachineId},

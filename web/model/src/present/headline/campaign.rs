@@ -1,7 +1,7 @@
 //! What became of an election that you started.
 
 use super::{Headline, Outcome, Report, Situation};
-use crate::state::lab::{
+use account::{
     steps::{
         StepKind,
         rounds::{Decision, Declined, Origin, Reason, Round, Vote},

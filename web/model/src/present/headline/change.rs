@@ -5,8 +5,10 @@ use super::{
     watcher::{Watcher, WatcherState},
 };
 use crate::stable_sort::Order;
-use crate::state::lab::steps::StepKind;
-use crate::state::lab::survey::{is_isolated, is_open, is_slow, recent_acts};
+use account::{
+    steps::StepKind,
+    survey::{is_isolated, is_open, is_slow, recent_acts},
+};
 use engine::{
     base::MachineId,
     sim::{

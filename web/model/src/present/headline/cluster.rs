@@ -4,11 +4,11 @@ use super::{Headline, HeadlineCache, watcher};
 use crate::{
     present::cluster::frame::{Frame, MemberView, Standing},
     stable_sort::Order,
-    state::lab::{
-        Lab,
-        steps::{Step, StepKind},
-        survey::{has_one_history, is_isolated, is_quorum, reaches, runs, servers},
-    },
+    state::lab::Lab,
+};
+use account::{
+    steps::{Step, StepKind},
+    survey::{has_one_history, is_isolated, is_quorum, reaches, runs, servers},
 };
 use engine::{
     base::{MachineId, NONE, NodeId, Term},

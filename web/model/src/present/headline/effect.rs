@@ -2,13 +2,11 @@
 //! refused when it's applied, a comparison can be false, and a delete can match no key.
 
 use super::Situation;
-use crate::{
-    present::entry::short,
-    state::lab::{
-        decisions::member::{TxnDecision, applied_entries},
-        steps::{Step, StepKind},
-        survey::{has_one_history, recent_acts},
-    },
+use crate::present::entry::short;
+use account::{
+    decisions::member::{TxnDecision, applied_entries},
+    steps::{Step, StepKind},
+    survey::{has_one_history, recent_acts},
 };
 use engine::{
     base::{Index, Text},

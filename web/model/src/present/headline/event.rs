@@ -6,8 +6,10 @@ use super::{
     request::Asked,
     watcher::{self, Watcher, WatcherState},
 };
-use crate::state::lab::steps::rounds::Origin;
-use crate::state::lab::{steps::Step, steps::StepKind, survey::recent_acts};
+use account::{
+    steps::{Step, StepKind, rounds::Origin},
+    survey::recent_acts,
+};
 use engine::{
     base::{Index, MachineId, NONE},
     lab::{

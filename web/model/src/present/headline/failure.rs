@@ -1,8 +1,8 @@
 //! A request that has ended with an error, and the member's grounds for it.
 
 use super::{Situation, effect::WriteStatus, obstacle::Obstacle, request::Asked};
-use crate::state::lab::decisions::command::Grounds;
-use crate::{present::pictures::rows::request::has_no_verdict, state::lab::survey::reaches};
+use crate::present::pictures::rows::request::has_no_verdict;
+use account::{decisions::command::Grounds, survey::reaches};
 use engine::{base::MachineId, etcd::server::RpcError, sim::ClientError};
 
 /// A request that has ended with an error.

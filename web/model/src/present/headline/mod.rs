@@ -36,8 +36,8 @@ mod subject;
 pub mod watcher;
 
 use super::cluster::frame::Frame;
-use crate::state::lab::{
-    Lab,
+use crate::state::lab::Lab;
+use account::{
     steps::{Rank, Step, StepKind},
     survey::{quorum_size, recent_acts},
 };

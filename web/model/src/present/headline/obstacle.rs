@@ -1,9 +1,7 @@
 //! What keeps a request from its answer. Messages and disks that only take their usual time don't count.
 
-use crate::state::lab::{
-    clock::wait,
-    survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority},
-};
+use crate::state::lab::clock::wait;
+use account::survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority};
 use engine::{
     base::{Index, MachineId},
     etcd::server::{EtcdServer, Request},

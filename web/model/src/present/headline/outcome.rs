@@ -13,8 +13,7 @@ use super::{
     request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
-use crate::state::lab::decisions::command::ended_commands;
-use crate::state::lab::survey::recent_acts;
+use account::{decisions::command::ended_commands, survey::recent_acts};
 use engine::{
     base::{Index, MachineId, Text},
     lab::script::{TERMINAL, syntax::print},

@@ -10,7 +10,7 @@ use super::{
     queue::Queued,
     watcher::{self, Watcher, WatcherState},
 };
-use crate::state::lab::{
+use account::{
     decisions::command::{Record, ended_commands},
     steps::{Step, StepKind},
     survey::{is_removed, recent_acts},

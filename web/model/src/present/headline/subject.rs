@@ -11,7 +11,7 @@ use super::{
     watcher::{Watcher, WatcherState},
 };
 use crate::state::lab::{Lab, experiment::Shortcut};
-use crate::state::lab::{
+use account::{
     decisions::command::Grounds,
     steps::{
         Step, StepKind,

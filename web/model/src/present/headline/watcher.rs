@@ -2,12 +2,11 @@
 
 use crate::{
     present::pictures::inside::watchers::Cursor,
-    state::lab::{
-        Lab,
-        clock::wait::leader,
-        steps::StepKind,
-        survey::{foremost_peer, hears, resumed_watch},
-    },
+    state::lab::{Lab, clock::wait::leader},
+};
+use account::{
+    steps::StepKind,
+    survey::{foremost_peer, hears, resumed_watch},
 };
 use engine::{
     base::MachineId,

@@ -10,8 +10,8 @@ use super::{
 use crate::{
     present::cluster::frame::{Frame, MemberView, Standing},
     stable_sort::Order,
-    state::lab::survey::{is_quorum, quorum_size},
 };
+use account::survey::{is_quorum, quorum_size};
 use engine::{
     base::{MachineId, NOWHERE, NodeId},
     etcd::{

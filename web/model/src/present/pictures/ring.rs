@@ -15,10 +15,8 @@ use super::{
         turn::Reveal,
     },
 };
-use crate::{
-    present::cluster::{frame::PacketView, message::Class},
-    state::lab::steps::StepKind,
-};
+use crate::present::cluster::{frame::PacketView, message::Class};
+use account::steps::StepKind;
 use engine::{
     base::{Index, MachineId, NodeId, Term},
     etcd::{

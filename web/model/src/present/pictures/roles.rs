@@ -1,10 +1,8 @@
 //! The change of role that has just happened.
 
 use super::rows::{Rows, Source};
-use crate::{
-    present::cluster::frame::Role,
-    state::lab::{decisions::member::roles_taken, survey::recent_acts},
-};
+use crate::present::cluster::frame::Role;
+use account::{decisions::member::roles_taken, survey::recent_acts};
 use engine::base::MachineId;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

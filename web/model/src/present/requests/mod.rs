@@ -11,7 +11,7 @@ mod stream;
 pub use fold::{Fold, PAGE_ROWS, Page};
 pub use row::{Outcome, Row};
 
-use crate::state::lab::decisions::command::ended_requests;
+use account::decisions::command::ended_requests;
 use engine::{
     base::{MachineId, Time},
     etcd::server::{Relayed, Request},

@@ -13,8 +13,8 @@ use crate::{
         watcher::{Watcher, WatcherState},
     },
     stable_sort::Order,
-    state::lab::{steps::Step, steps::StepKind},
 };
+use account::steps::{Step, StepKind};
 use engine::{
     base::NOWHERE,
     lab::insight::{self, Answer, Question},

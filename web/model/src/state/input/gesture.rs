@@ -7,16 +7,16 @@ use crate::state::{
         Lab, UNDO,
         composer::{Composer, Verb},
         is_request,
-        survey::recent_acts,
         terminal::scrollback::FIRST,
     },
     msg::{GestureMsg, StoryMsg},
     story::stories::StoryId,
     ui::{
-        level::{Level, Part},
+        level::Level,
         options::{Choice, Half},
     },
 };
+use account::{Part, survey::recent_acts};
 use engine::{
     base::MachineId,
     lab::insight::path::{begun_at, follow},

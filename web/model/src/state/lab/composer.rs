@@ -1,10 +1,8 @@
 //! A request that is put together without typing, and its command of etcdctl.
 
-use super::{
-    Lab,
-    survey::{foremost, is_removed, new_client, recent_acts, servers},
-};
+use super::Lab;
 use crate::stable_sort::Order;
+use account::survey::{foremost, is_removed, new_client, recent_acts, servers};
 use engine::{
     base::{Bytes, MachineId, quote},
     etcd::{

@@ -1,9 +1,10 @@
 //! The page's memory is limited to 4 GB, or less on a small device. If it runs out, the whole page stops. So code that copies
 //! something large asks here first.
 
+use account::survey::largest_database;
 use engine::{
     base::encoding::message,
-    etcd::{server::Request, snap},
+    etcd::server::Request,
     lab::script::{Command, member_action::MemberAction, run::Output},
     sim::{Action, World, timeline::Timeline},
 };
@@ -34,15 +35,6 @@ pub fn refuse(command: &Command, world: &World) -> Option<Output> {
 /// Returns true if a member can start from a database of this size.
 pub fn can_start(database: u64) -> bool {
     database < LARGE || has_room(COPIES_OF_START * database)
-}
-
-/// Returns true if a copy of the world may run ahead. It would repeat a snapshot or a defrag.
-pub fn can_run_twice(world: &World) -> bool {
-    largest_database(world) < TOO_LARGE_TO_REPEAT
-}
-
-fn largest_database(world: &World) -> u64 {
-    world.machines().map(|machine| machine.disk.written(snap::DB)).max().unwrap_or(0)
 }
 
 /// Returns true if there's room to write a run down as text and to store that. The page does so after every command.
@@ -91,7 +83,6 @@ const COPIES_OF_START: u64 = 5;
 const COPIES_OF_TEXT: u64 = 6;
 /// Smaller databases and runs aren't checked. Most are smaller, and asking for memory takes time.
 const LARGE: u64 = 1 << 20;
-const TOO_LARGE_TO_REPEAT: u64 = 4 << 20;
 const SPARE: u64 = 32 << 20;
 
 #[cfg(test)]

@@ -8,17 +8,15 @@
 
 pub mod clock;
 pub mod composer;
-pub mod decisions;
 pub mod experiment;
 mod live;
 pub mod memory;
 pub mod stand_ins;
 mod start;
-pub mod steps;
-pub mod survey;
 pub mod terminal;
 mod what_if;
 
+use account::steps::{Muted, Steps};
 use clock::Clock;
 pub use clock::{Excerpt, FRAME_MS, Viewing};
 use engine::{
@@ -40,7 +38,6 @@ use engine::{
 };
 pub use start::{before_first_election, newest};
 use std::sync::atomic::{AtomicU32, Ordering};
-use steps::{Muted, Steps};
 pub use terminal::order::is_request;
 pub use terminal::typed::{UNDO, is_help};
 use terminal::{
@@ -242,7 +239,7 @@ impl Lab {
 
     /// Returns true if any branch has messages of real programs, which may contain secrets.
     pub fn has_real_messages(&self) -> bool {
-        survey::has_real_messages(&self.timeline)
+        account::survey::has_real_messages(&self.timeline)
     }
 
     /// Returns a value that changes with every action, branch and cluster, but not while time passes.

@@ -4,7 +4,7 @@
 //! The places of a password in a line are those that `engine/src/etcd/etcdctl/parse/auth.rs` reads. Passwords that a lesson or a
 //! real program's message has stay as they are, because the text or the message would no longer fit.
 
-use super::survey::{all_acts, foremost};
+use account::survey::{all_acts, foremost};
 use engine::{
     base::{encoding::json::Json, hash::bcrypt},
     etcd::{etcdctl::Credentials, server::Request},

@@ -2,9 +2,9 @@
 
 use super::{
     Lab,
-    steps::Steps,
     terminal::scrollback::{Block, LineKind},
 };
+use account::steps::Steps;
 use engine::{
     lab::{
         insight::spans::Spans,

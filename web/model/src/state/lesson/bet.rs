@@ -4,8 +4,8 @@
 use crate::state::lab::{
     Excerpt, Lab,
     clock::pace::{Cue, duration_ms},
-    steps::Zoom,
 };
+use account::steps::Zoom;
 use engine::{
     base::Time,
     lab::{lesson::Figure, script::Clause},

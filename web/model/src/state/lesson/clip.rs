@@ -2,9 +2,10 @@
 
 use super::bet::fit_cues;
 use crate::state::{
-    lab::{Excerpt, Lab, clock::pace::Cue, steps::Zoom},
+    lab::{Excerpt, Lab, clock::pace::Cue},
     ui::Sight,
 };
+use account::steps::Zoom;
 use engine::{base::Time, lab::lesson::Playback, sim::MomentId};
 use std::ops::RangeInclusive;
 
@@ -30,7 +31,7 @@ impl Clip {
         sight: Sight,
     ) -> Clip {
         let moments = lab.timeline().moments();
-        let zoom = Zoom::new(sight.level, sight.member);
+        let zoom = sight.level.zoom(sight.member);
         let mut start = (began, moments[began as usize].at);
 
         if playback == Playback::LastAction {

@@ -4,11 +4,11 @@
 use super::session::LessonSession;
 use crate::state::{
     State,
-    lab::survey::{reaches, recent_acts, runs},
-    ui::{
-        Sight,
-        level::{Level, Part},
-    },
+    ui::{Sight, level::Level},
+};
+use account::{
+    Part,
+    survey::{reaches, recent_acts, runs},
 };
 use engine::{
     base::MachineId,

@@ -13,11 +13,11 @@ use crate::state::{
         Excerpt, Lab,
         clock::pace::Cue,
         composer::{Composer, Verb},
-        steps::Muted,
     },
     msg::LessonMsg,
     ui::level::Level,
 };
+use account::steps::Muted;
 use engine::{
     base::Time,
     lab::lesson::{PicturePart, View},

@@ -20,13 +20,14 @@ use super::{
     State,
     address::{Address, OWN, StoryStep, TWO_MINUTES, lesson_file::LessonFile},
     guide::Guide,
-    lab::{Owner, composer::Verb, survey::foremost},
+    lab::{Owner, composer::Verb},
     learn::library,
     msg::LessonMsg,
     storage::work::{self, Work, name_in_address},
     story::{cursor::StoryCursor, stories::Plot},
     ui::{learn::LearnPage, notice::Noticed},
 };
+use account::survey::foremost;
 use engine::{
     base::{Bytes, Time, pasted::decode_whole},
     lab::lesson::course::{CHALLENGES, LECTURE},

@@ -6,12 +6,9 @@ use super::{
 };
 use crate::state::{
     lab::Lab,
-    ui::{
-        Sight,
-        level::{Level, Part},
-        options::Choice,
-    },
+    ui::{Sight, level::Level, options::Choice},
 };
+use account::Part;
 use engine::{
     base::MachineId,
     lab::{

@@ -2,7 +2,8 @@
 //! had it.
 
 use super::session::{LessonSession, Phase};
-use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, composer::Verb, steps::Rank};
+use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, composer::Verb};
+use account::steps::Rank;
 use engine::{
     base::Time,
     lab::{

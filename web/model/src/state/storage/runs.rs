@@ -15,10 +15,11 @@ use crate::{
     state::{
         address::link::{self, pack_to_keep, share_text, unpack_kept},
         demo::deck::Deck,
-        lab::{Keeping, Lab, stand_ins::StandIns, survey::is_private},
+        lab::{Keeping, Lab, stand_ins::StandIns},
         lesson::session::LessonSession,
     },
 };
+use account::survey::is_private;
 use engine::{
     base::hash::sum::fnv1a,
     lab::script::share::{is_same_work, spelled_out},

@@ -10,11 +10,12 @@ use crate::state::{
     State,
     address::{Venue, link::share_text},
     guide::Guide,
-    lab::{Edition, Owner, composer::Composer, stand_ins::StandIns, survey::is_private},
+    lab::{Edition, Owner, composer::Composer, stand_ins::StandIns},
     learn::library::Library,
     lesson::session::{Answers, LessonSession},
     ui::notice::Noticed,
 };
+use account::survey::is_private;
 use engine::lab::script::share::BYTES_MAX;
 
 /// What has come of the last save.

@@ -12,11 +12,12 @@ use crate::state::{
     },
     lab::{
         Lab, Owner, clock::playback::Playhead, experiment::Click, stand_ins::StandIns,
-        survey::is_private, terminal::transcript::Transcript,
+        terminal::transcript::Transcript,
     },
     lesson::session::{Answers, LessonSession},
     story::cursor::StoryCursor,
 };
+use account::survey::is_private;
 use engine::{
     base::{MachineId, hash::sum::fnv1a},
     lab::{

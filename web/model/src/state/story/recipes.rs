@@ -7,7 +7,8 @@
 //! part's menu, add it to `web/src/views/pictures/menus/member.rs`.
 
 use super::stories::{key, value};
-use crate::state::lab::{Lab, survey::new_client};
+use crate::state::lab::Lab;
+use account::survey::new_client;
 use engine::{
     base::{ClientId, MachineId},
     etcd::{mvcc::Store, server::Response},

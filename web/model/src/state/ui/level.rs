@@ -1,5 +1,6 @@
 //! What the stage shows: the cluster as a ring, in rows or in lanes, the programs, a member, a close-up of one of its parts, or a tool. Links and lessons name these levels.
 
+use account::{Part, steps::Zoom};
 use engine::{base::MachineId, etcd::etcdctl::parse::value::node, lab::lesson::View};
 
 /// The picture on the stage. `UiState::member` says which member it's about.
@@ -21,49 +22,42 @@ pub enum Level {
     Tool(Tool),
 }
 
-/// Declares an enum whose variants each have a name in addresses.
-macro_rules! views {
-    ($(#[$doc:meta])* $enum:ident: $($variant:ident $name:literal,)*) => {
-        $(#[$doc])*
-        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-        pub enum $enum { $($variant),* }
-
-        impl $enum {
-            pub const ALL: &[$enum] = &[$($enum::$variant),*];
-
-            /// The name in addresses and lessons.
-            pub const fn name(self) -> &'static str {
-                match self { $($enum::$variant => $name),* }
-            }
-        }
-    };
-}
-
-views! {
-    /// A part of a member that has a close-up.
-    Part:
-    Raft "raft",
-    Wal "wal",
-    KeyIndex "key-index",
-    Database "database",
-    Watchers "watchers",
-    Leases "leases",
-    Txn "txn",
-}
-
-views! {
-    /// A tool, or one half of it.
-    Tool:
-    Journal "journal",
-    Metrics "metrics",
-    Alerts "alerts",
-    History "history",
-    Odds "odds",
-    Users "users",
-    Versions "versions",
+/// A tool, or one half of it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tool {
+    Journal,
+    Metrics,
+    Alerts,
+    History,
+    Odds,
+    Users,
+    Versions,
 }
 
 impl Tool {
+    pub const ALL: &[Tool] = &[
+        Tool::Journal,
+        Tool::Metrics,
+        Tool::Alerts,
+        Tool::History,
+        Tool::Odds,
+        Tool::Users,
+        Tool::Versions,
+    ];
+
+    /// The name in addresses and lessons.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Tool::Journal => "journal",
+            Tool::Metrics => "metrics",
+            Tool::Alerts => "alerts",
+            Tool::History => "history",
+            Tool::Odds => "odds",
+            Tool::Users => "users",
+            Tool::Versions => "versions",
+        }
+    }
+
     /// The lines of the Tools menu, each with its halves. A line opens its first half.
     pub const MENU: [&[Tool]; 6] = [
         &[Tool::History],
@@ -157,6 +151,16 @@ impl From<View> for Level {
 }
 
 impl Level {
+    /// Returns how closely this level looks at the cluster, if it's inside that member.
+    pub fn zoom(self, member: Option<MachineId>) -> Zoom {
+        match (member, self.part()) {
+            _ if self == Level::Programs => Zoom::Clients,
+            (Some(member), Some(part)) => Zoom::Part(member, part),
+            (Some(member), None) => Zoom::Member(member),
+            (None, _) => Zoom::Cluster,
+        }
+    }
+
     /// Returns the level for a view's name in a link. The ring has none, because it's the default.
     pub fn named(name: &str) -> Option<Level> {
         View::named(name).map(Level::from).filter(|level| *level != Level::Cluster)

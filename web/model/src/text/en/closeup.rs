@@ -2,10 +2,10 @@
 
 use crate::{
     present::pictures::closeup::{offers::OfferKind, pages::PageUse, watch::Group},
-    state::ui::level::Part,
     text::Span,
     words,
 };
+use account::Part;
 use engine::{
     base::{Index, MachineId, Name, Term},
     etcd::raft::{ProgressState, Role},

@@ -1,9 +1,7 @@
 //! The ways between the levels, and the frame around the panels.
 
-use crate::{
-    state::ui::level::{Part, Tool},
-    words,
-};
+use crate::{state::ui::level::Tool, words};
+use account::Part;
 
 words! {
     /// The ways between the levels, and the frame around the panels.

@@ -10,7 +10,8 @@ use crate::present::{
         Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
     },
 };
-use crate::state::{demo::deck::seconds, lab::steps::StepKind};
+use crate::state::demo::deck::seconds;
+use account::steps::StepKind;
 use engine::{
     base::MachineId,
     sim::{MomentId, Peer, check::Property},

@@ -18,9 +18,9 @@ use crate::{
         },
         pictures::{parts::label, rows::store::FIRST_CHANGE},
     },
-    state::lab::{decisions::command::Grounds, steps::rounds::Reason},
     text::{names, size},
 };
+use account::{decisions::command::Grounds, steps::rounds::Reason};
 use engine::{
     base::MachineId,
     etcd::server::RpcError,

@@ -22,7 +22,7 @@ use model::present::headline::{
     watcher::{Watcher, WatcherState},
 };
 
-use model::state::lab::steps::{Step, StepKind};
+use account::steps::{Step, StepKind};
 
 /// Returns early with the condition that doesn't hold.
 macro_rules! ensure {

@@ -1,6 +1,11 @@
 //! Judges what a headline says about an action.
 
 use super::{PATIENCE, Verdict, contains, has_decided, leads, server, traces};
+use account::{
+    decisions::command::Grounds,
+    steps::rounds::{Declined, Reason, Vote},
+    survey::servers,
+};
 use engine::{
     base::{Index, MachineId},
     etcd::{
@@ -25,11 +30,6 @@ use model::present::headline::{
     queue::Queued,
     request::{Asked, Program, ProgramState, Waiting},
     watcher::{Watcher, WatcherState},
-};
-use model::state::lab::survey::servers;
-use model::state::lab::{
-    decisions::command::Grounds,
-    steps::rounds::{Declined, Reason, Vote},
 };
 
 pub(super) fn judge(timeline: &Timeline, claim: &Claim, outcome: &Outcome) -> Verdict {

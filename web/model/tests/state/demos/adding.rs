@@ -5,13 +5,16 @@ use crate::support::{
     tab::Tab,
     words::{EN, has_phrase},
 };
+use account::{
+    Part,
+    steps::{Step, StepKind},
+};
 use engine::{base::MachineId, lab::script::Command, sim::Action};
 use model::{
     state::{
         demo::DeckMsg,
-        lab::steps::{Step, StepKind},
         msg::{GestureMsg, LessonMsg, Msg},
-        ui::level::{Level, Part},
+        ui::level::Level,
     },
     text::Words,
 };

@@ -11,6 +11,7 @@ use crate::support::{
     tab::{EXAM, Tab, lesson},
     words::{EN, N3},
 };
+use account::Part;
 use engine::{
     base::{MachineId, Rng},
     lab::{
@@ -32,10 +33,7 @@ use model::{
         guide::Guide,
         msg::{GestureMsg, LessonMsg, Msg},
         storage::device::NotStored,
-        ui::{
-            level::{Level, Part},
-            notice::Noticed,
-        },
+        ui::{level::Level, notice::Noticed},
     },
     text::Words,
 };

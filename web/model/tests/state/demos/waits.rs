@@ -2,6 +2,7 @@
 
 use super::{PLAYED_MS, captions, line};
 use crate::support::{tab::Tab, words::EN};
+use account::Part;
 use engine::base::Time;
 use model::state::{
     State,
@@ -9,7 +10,7 @@ use model::state::{
     export::{ExportScope, Slideshow},
     lab::composer::unused_lease,
     msg::{LessonMsg, Msg},
-    ui::level::{Level, Part},
+    ui::level::Level,
 };
 
 const SEVEN_SECONDS: Time = Time::from_ms(7000);

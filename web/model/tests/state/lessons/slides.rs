@@ -1,13 +1,14 @@
 //! In front of a class: where a “what if” goes, which picture shows it, and the line with your command.
 
 use crate::support::tab::Tab;
+use account::Part;
 use engine::base::MachineId;
 use model::{
     present::last_command::LastCommand,
     state::{
         lab::terminal::scrollback::FIRST,
         msg::{LessonMsg, Msg},
-        ui::level::{Level, Part},
+        ui::level::Level,
     },
 };
 

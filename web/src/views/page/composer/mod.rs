@@ -8,6 +8,7 @@ use crate::ui::{
     popover::Picker,
     send, translatable,
 };
+use account::survey::needs_login;
 use engine::base::{Bytes, MachineId};
 use model::{
     present::{
@@ -21,7 +22,6 @@ use model::{
         lab::{
             clock::wait::leader,
             composer::{Composer, Condition, Verb, unused_lease},
-            survey::needs_login,
         },
         msg::{GestureMsg, Msg},
     },

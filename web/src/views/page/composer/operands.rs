@@ -5,6 +5,7 @@ use crate::ui::{
     popover::Picker,
     send,
 };
+use account::survey::{foremost, servers};
 use engine::base::SmallSet;
 use engine::etcd::lease::LeaseId;
 use model::{
@@ -12,7 +13,6 @@ use model::{
         lab::{
             Lab,
             composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
-            survey::{foremost, servers},
         },
         msg::{GestureMsg, Msg},
     },

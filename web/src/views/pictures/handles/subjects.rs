@@ -1,11 +1,11 @@
 //! Says which elements of a scene are copies of each other, and makes them answer to a click.
 
 use super::HandleBuilder;
+use account::survey::has_one_history;
 use model::{
     present::pictures::{handles::subject::of_entry, inside::watchers::Cursor},
     scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Scene, StorePart},
     state::{
-        lab::survey::has_one_history,
         msg::GestureMsg,
         ui::pointed::{Form, Pointed, Subject},
     },

@@ -5,6 +5,7 @@ use crate::views::pictures::{
     inside::closeup::{CloseUp, CloseUpBuilder, Source},
     parts::details::{Detail, cells},
 };
+use account::Part;
 use engine::{
     etcd::{
         mvcc::{Row, Store},
@@ -24,7 +25,7 @@ use model::{
         },
     },
     scene::{Anchor, Beat, CubicBezier, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
-    state::ui::{level::Part, options::Choice},
+    state::ui::options::Choice,
     text::Words,
 };
 

@@ -5,6 +5,7 @@ use super::{
     chart::{STRONG_LINE, Spot, id},
     wordings::{duration, fault_line},
 };
+use account::steps::StepKind;
 use engine::{
     base::Time,
     lab::insight::faults::Fault,
@@ -13,7 +14,6 @@ use engine::{
 use model::{
     present::pictures::lanes::side,
     scene::{Anchor, Element, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
-    state::lab::steps::StepKind,
 };
 
 const MIN_TICK_DISTANCE: Em = Em(7.0);

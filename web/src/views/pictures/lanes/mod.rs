@@ -19,6 +19,7 @@ mod view;
 mod wordings;
 
 use crate::views::pictures::parts::member::{body, state_word};
+use account::steps::{Rank, StepKind};
 use chart::Chart;
 use engine::{base::Time, lab::insight::spans::MemberState, sim::Peer};
 use model::{
@@ -30,7 +31,6 @@ use model::{
         Anchor, Control, Element, ElementKind, Em, Hue, Layer, Point, Rect, Scene, Style, Text,
         Theme, Tone,
     },
-    state::lab::steps::{Rank, StepKind},
     text::Words,
 };
 

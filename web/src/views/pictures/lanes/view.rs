@@ -15,6 +15,10 @@ use crate::{
         player::Player,
     },
 };
+use account::{
+    steps::{Step, StepKind},
+    survey::needs_login,
+};
 use engine::{
     base::{NOWHERE, Time},
     etcd::server::{RangeRequest, Request},
@@ -32,12 +36,7 @@ use model::{
     scene::Id,
     state::{
         State,
-        lab::{
-            Lab, Selection,
-            steps::{Step, StepKind},
-            survey::needs_login,
-            terminal::scrollback::FIRST,
-        },
+        lab::{Lab, Selection, terminal::scrollback::FIRST},
         msg::Msg,
         ui::lanes::{LanesMsg, LanesState, Scope, Window},
     },

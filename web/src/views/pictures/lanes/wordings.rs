@@ -1,6 +1,7 @@
 //! What the lanes say. Where room may be short, there are several wordings, the best first.
 
 use crate::views::pictures::parts::answer_or_face;
+use account::steps::{Step, StepKind, rounds::Reason};
 use engine::{
     base::Time,
     etcd::server::Request,
@@ -26,7 +27,6 @@ use model::{
         },
     },
     scene::{Text, Tone},
-    state::lab::steps::{Step, StepKind, rounds::Reason},
     text::{Exact, Words, latency},
 };
 

@@ -7,6 +7,7 @@ use crate::ui::{
     popover::{Picker, Popover},
     send,
 };
+use account::Part;
 use engine::{base::MachineId, sim::Peer};
 use model::{
     present::cluster::frame::{Frame, MemberView, Standing},
@@ -16,7 +17,7 @@ use model::{
         lab::Selection,
         msg::{GestureMsg, Msg, StoryMsg},
         story::stories::StoryId,
-        ui::level::{Level, Part},
+        ui::level::Level,
     },
     text::Words,
 };

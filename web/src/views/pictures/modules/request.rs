@@ -1,6 +1,7 @@
 //! The client with its answer, and the request's tile on its way through the modules.
 
 use super::{Drawing, layout::TILE_SIDE};
+use account::survey::servers;
 use engine::lab::script::TERMINAL;
 use model::{
     present::pictures::{
@@ -16,7 +17,6 @@ use model::{
         Anchor, CubicBezier, Element, ElementKind, Hue, Layer, Origin, Rect, Scene, Shape, Style,
         Text, Tone,
     },
-    state::lab::survey::servers,
 };
 
 pub(super) fn short_names(request: Option<&Request>) -> ShortNames {

@@ -1,6 +1,7 @@
 //! What a layout depends on, besides the members and their faults. Traffic changes none of it,
 //! except by adding the first few keys, or once keys, values or numbers get long.
 
+use account::survey::foremost;
 use engine::{base::MachineId, lab::script::TERMINAL, sim::World};
 use model::{
     present::pictures::{
@@ -11,7 +12,7 @@ use model::{
         },
     },
     scene::{Em, Point, Rect, TYPE_SIZE, Text, Theme},
-    state::{lab::survey::foremost, ui::options::Half},
+    state::ui::options::Half,
 };
 
 /// Below this width, only the log or the store fits.

@@ -1,6 +1,7 @@
 //! The words that steps put into a picture: on a message, at a member, and on time that hurries.
 
 use super::Painter;
+use account::steps::StepKind;
 use engine::base::Time;
 use model::{
     present::pictures::{
@@ -12,7 +13,6 @@ use model::{
         },
     },
     scene::{Element, ElementKind, Em, Glyph, Hue, Id, Rect, Shape, Style, Text, Tone},
-    state::lab::steps::StepKind,
 };
 use std::cmp::Ordering;
 

@@ -5,16 +5,14 @@ use crate::ui::{
     popover::Picker,
     send,
 };
+use account::survey::new_client;
 use engine::{etcd::etcdctl::example::Recipe, lab::insight::programs::trial, sim::World};
 use model::{
     present::pictures::programs::{
         ProgramView, ProgramsView,
         actions::{ClientAction, Work},
     },
-    state::{
-        lab::{survey::new_client, terminal::scrollback::FIRST},
-        msg::Msg,
-    },
+    state::{lab::terminal::scrollback::FIRST, msg::Msg},
     text::Words,
 };
 use yew::prelude::*;

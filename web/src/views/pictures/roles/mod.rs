@@ -13,6 +13,7 @@ use super::{
     handles::HandleBuilder,
     parts::{LayoutHints, MARK_SIZE, Mark, Painter, detail_id, member::timer},
 };
+use account::survey::is_cut_off;
 pub use layout::height;
 use layout::{Layout, ROLES};
 use model::{
@@ -28,7 +29,6 @@ use model::{
         Anchor, Beat, Element, ElementKind, Em, Font, Hue, Layer, Rect, Scene, Shape, Style, Text,
         Theme, Tone,
     },
-    state::lab::survey::is_cut_off,
     text::Words,
 };
 

@@ -12,6 +12,7 @@ use crate::{
         rows::terms,
     },
 };
+use account::Part;
 use model::{
     present::{
         cluster::frame::Frame,
@@ -30,7 +31,7 @@ use model::{
         msg::{GestureMsg, Msg},
         story::stories::StoryId,
         ui::{
-            level::{Level, Part},
+            level::Level,
             options::{Choice, Half, Options},
         },
     },

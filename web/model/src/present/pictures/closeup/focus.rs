@@ -12,9 +12,11 @@ use crate::{
         Lab,
         clock::pace::Motion,
         composer::{Verb, key_of, requests},
-        steps::{Step, StepKind},
-        survey::recent_acts,
     },
+};
+use account::{
+    steps::{Step, StepKind},
+    survey::recent_acts,
 };
 use engine::{
     base::{Bytes, Index, MachineId, Time},

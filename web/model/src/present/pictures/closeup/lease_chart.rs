@@ -1,12 +1,9 @@
 //! The time that leases have had left, as lines over the time of the run.
 
-use crate::{
-    present::pictures::inside::leases::Lease,
-    stable_sort::Order,
-    state::lab::{
-        steps::leases::{LeaseLog, NAMED_KEYS, Primary},
-        survey::renewer,
-    },
+use crate::{present::pictures::inside::leases::Lease, stable_sort::Order};
+use account::{
+    steps::leases::{LeaseLog, NAMED_KEYS, Primary},
+    survey::renewer,
 };
 use engine::{
     base::{Bytes, MachineId, Time},

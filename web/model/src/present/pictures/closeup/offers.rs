@@ -19,13 +19,16 @@ use crate::{
             clock::wait::{LONGEST, leader},
             composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
             experiment::Shortcut,
-            survey::{
-                SLOW_FSYNC, has_slow_disk, is_removed, is_running_voter, needs_login, reaches,
-                recent_acts, renewer,
-            },
         },
         msg::GestureMsg,
-        ui::{level::Part, options::Choice},
+        ui::options::Choice,
+    },
+};
+use account::{
+    Part,
+    survey::{
+        SLOW_FSYNC, has_slow_disk, is_removed, is_running_voter, needs_login, reaches, recent_acts,
+        renewer,
     },
 };
 use engine::{

@@ -1,15 +1,10 @@
 //! A transaction at one member: its comparisons, what they found, and the branch that it took.
 
-use crate::{
-    present::pictures::parts::Label,
-    state::{
-        lab::{
-            decisions::member::{AppliedEntry, TxnDecision, applied_entries, txn_decisions},
-            steps::Steps,
-            survey::recent_acts,
-        },
-        ui::options::Choice,
-    },
+use crate::{present::pictures::parts::Label, state::ui::options::Choice};
+use account::{
+    decisions::member::{AppliedEntry, TxnDecision, applied_entries, txn_decisions},
+    steps::Steps,
+    survey::recent_acts,
 };
 use engine::base::SmallSet;
 use engine::{

@@ -1,9 +1,7 @@
 //! What a compaction would remove.
 
-use crate::state::lab::{
-    composer::{Composer, Verb},
-    survey::foremost,
-};
+use crate::state::lab::composer::{Composer, Verb};
+use account::survey::foremost;
 use engine::{
     etcd::mvcc::{Store, store::Row},
     sim::World,

@@ -6,8 +6,9 @@ use crate::{
         rows::request::Answer,
     },
     stable_sort::Order,
-    state::{lab::survey::recent_acts, story::cursor::has_story},
+    state::story::cursor::has_story,
 };
+use account::survey::recent_acts;
 use engine::{
     base::MachineId,
     etcd::server::Request,

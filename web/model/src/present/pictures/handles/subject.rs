@@ -1,9 +1,7 @@
 //! Ties an entry to the revision that it has made, and finds the watchers and leases that can be pointed at.
 
-use crate::state::{
-    lab::survey::{revision_of, servers},
-    ui::pointed::Subject,
-};
+use crate::state::ui::pointed::Subject;
+use account::survey::{revision_of, servers};
 use engine::{
     base::{Index, Term},
     etcd::{

@@ -7,10 +7,8 @@ pub mod wal;
 pub mod watchers;
 
 use super::rows::{Blank, Contents, Rows, Source, log::Entry, request::Request};
-use crate::{
-    present::pictures::parts::{axis::Column, staging::Facet},
-    state::lab::survey::recent_acts,
-};
+use crate::present::pictures::parts::{axis::Column, staging::Facet};
+use account::survey::recent_acts;
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft,

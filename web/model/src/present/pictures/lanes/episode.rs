@@ -4,12 +4,10 @@
 
 use super::scale::TimeScale;
 use crate::state::{
-    lab::{
-        Lab,
-        steps::{Rank, Step, StepKind, rounds::Reason},
-    },
+    lab::Lab,
     ui::lanes::{LanesState, Scope, Window},
 };
+use account::steps::{Rank, Step, StepKind, rounds::Reason};
 use engine::{
     base::Time,
     etcd::server::{RangeRequest, Request},

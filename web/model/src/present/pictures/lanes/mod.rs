@@ -11,13 +11,11 @@ use crate::{
     stable_sort::Order,
     state::{
         State,
-        lab::{
-            Lab,
-            steps::{Step, StepKind},
-        },
+        lab::Lab,
         ui::lanes::{ChosenMessage, LanesState, Window},
     },
 };
+use account::steps::{Step, StepKind};
 use engine::base::SmallSet;
 use engine::{
     base::{Index, MachineId, Term, Time},

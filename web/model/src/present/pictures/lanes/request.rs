@@ -8,8 +8,9 @@ use super::{
 };
 use crate::{
     present::{cluster::message::Class, pictures::rows::request::Answer},
-    state::lab::{Lab, decisions::member::fsync_of_entry},
+    state::lab::Lab,
 };
+use account::decisions::member::fsync_of_entry;
 use engine::{
     base::{Index, MachineId, Time},
     etcd::server::Request,

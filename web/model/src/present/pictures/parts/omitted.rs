@@ -1,7 +1,8 @@
 //! The parts that a lesson leaves out of a picture, because its text hasn't introduced them.
 
 use super::{Diagram, LoneStore, staging::CardId};
-use crate::state::{State, lab::steps::StepKind, lesson::session::LessonSession};
+use crate::state::{State, lesson::session::LessonSession};
+use account::steps::StepKind;
 use engine::{
     base::{ClientId, MachineId, Term},
     lab::lesson::{Figure, PicturePart, View},

@@ -1,9 +1,7 @@
 //! For each kind of step: the parts that it's about, the ways that lead there, what it changes, its rule, and its place in etcd's source.
 
-use crate::state::ui::{
-    level::{Level, Part},
-    options::Half,
-};
+use crate::state::ui::{level::Level, options::Half};
+use account::Part;
 use engine::lab::insight::story::{Kind, Story};
 
 /// A card inside a member: the log's half from top to bottom, and then the store's.

@@ -5,13 +5,8 @@ use super::{
     ProgramId,
     history::{ClientHistory, SPAN},
 };
-use crate::{
-    stable_sort::Order,
-    state::lab::{
-        Lab,
-        steps::{Rank, StepKind},
-    },
-};
+use crate::{stable_sort::Order, state::lab::Lab};
+use account::steps::{Rank, StepKind};
 use engine::{
     base::{Bytes, Text, Time},
     etcd::etcdctl::example::Example,

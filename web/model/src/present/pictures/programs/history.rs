@@ -8,10 +8,8 @@ use super::{
     store::{shown_member, value_of},
     traffic::{Traffic, TrafficKind},
 };
-use crate::{
-    present::pictures::{parts::label, rows::answer::Answer},
-    state::lab::survey::is_isolated,
-};
+use crate::present::pictures::{parts::label, rows::answer::Answer};
+use account::survey::is_isolated;
 use engine::{
     base::{Bytes, RequestId, Text, Time},
     etcd::{

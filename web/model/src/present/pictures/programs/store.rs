@@ -6,14 +6,10 @@ use super::{
     belief::oldest_key,
     history::{ClientHistory, SPAN},
 };
-use crate::{
-    present::pictures::rows::store_view::StoreView,
-    stable_sort::Order,
-    state::lab::{
-        Lab,
-        steps::StepKind,
-        survey::{has_one_history, is_removed, reaches_majority, runs},
-    },
+use crate::{present::pictures::rows::store_view::StoreView, stable_sort::Order, state::lab::Lab};
+use account::{
+    steps::StepKind,
+    survey::{has_one_history, is_removed, reaches_majority, runs},
 };
 use engine::{
     base::{Bytes, MachineId, Time},

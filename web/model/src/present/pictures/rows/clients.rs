@@ -4,8 +4,9 @@ use super::{Rows, Source, request::Request};
 use crate::{
     present::pictures::{handles::reply::endpoint, parts::Label},
     stable_sort::Order,
-    state::{lab::survey::recent_acts, story::cursor::has_story},
+    state::story::cursor::has_story,
 };
+use account::survey::recent_acts;
 use engine::{
     base::MachineId,
     etcd::server,

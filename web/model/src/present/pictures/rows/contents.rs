@@ -7,8 +7,8 @@ use crate::{
         pictures::parts::{Disks, Stopped, staging::Facet},
     },
     stable_sort::Order,
-    state::lab::survey::has_slow_disk,
 };
+use account::survey::has_slow_disk;
 use engine::{
     base::Index,
     etcd::{mvcc::Store, server::EtcdServer},

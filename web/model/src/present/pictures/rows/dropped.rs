@@ -2,7 +2,7 @@
 
 use super::Source;
 use crate::present::pictures::parts::{Disks, Label};
-use crate::state::lab::steps::StepKind;
+use account::steps::StepKind;
 use engine::{
     base::{Index, MachineId},
     lab::insight::dropped::dropped,

@@ -9,7 +9,7 @@
 
 use super::{Contents, Pins, Source};
 use crate::present::pictures::parts::{Label, Omitted, axis::Column, label::Purpose};
-use crate::state::lab::survey::recent_acts;
+use account::survey::recent_acts;
 use engine::{
     base::{Index, Names, Term},
     etcd::{raft::EntryType, server::Request},

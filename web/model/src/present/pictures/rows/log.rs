@@ -9,11 +9,9 @@ use crate::{
         entry::EntryContent,
         pictures::parts::{Label, Omitted, axis::Column, label::Purpose, staging::Facet},
     },
-    state::{
-        lab::survey::{has_one_history, revision_of},
-        ui::options::Choice,
-    },
+    state::ui::options::Choice,
 };
+use account::survey::{has_one_history, revision_of};
 use engine::{
     base::{Index, MachineId, Names, Term},
     etcd::{raft, server::api::codec::written_id},

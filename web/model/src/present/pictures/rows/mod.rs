@@ -39,14 +39,12 @@ use crate::{
     },
     state::{
         State,
-        lab::{
-            Lab,
-            steps::{StepKind, Turn},
-        },
+        lab::Lab,
         lesson::session::{LessonSession, Phase},
         ui::options::Choice,
     },
 };
+use account::steps::{StepKind, Turn};
 use clients::Client;
 pub(super) use contents::Contents;
 use dropped::Dropped;

@@ -1,13 +1,10 @@
 //! What the steps so far add to a picture: the reasons that no member's state shows.
 
 use super::Contents;
-use crate::state::lab::{
-    Lab,
-    clock::pace::Motion,
-    steps::{
-        Rank, Step, StepKind, Turn,
-        rounds::{Reason, Vote},
-    },
+use crate::state::lab::{Lab, clock::pace::Motion};
+use account::steps::{
+    Rank, Step, StepKind, Turn,
+    rounds::{Reason, Vote},
 };
 use engine::{
     base::{MachineId, Time},

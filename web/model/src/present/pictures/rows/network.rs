@@ -1,13 +1,11 @@
 //! Who can reach whom, and the messages between the rows.
 
 use super::{Row, log::Entry, request::Request, script::Script};
-use crate::{
-    present::{
-        cluster::frame::{Frame, PacketView},
-        pictures::handles::sides::Sides,
-    },
-    state::lab::survey::is_majority,
+use crate::present::{
+    cluster::frame::{Frame, PacketView},
+    pictures::handles::sides::Sides,
 };
+use account::survey::is_majority;
 use engine::{
     base::{MachineId, Time},
     etcd::raft::MessageType,

@@ -1,13 +1,10 @@
 //! What the layout knows of an action in advance. A picture is laid out once for all steps of an
 //! action, so that nothing has to make room while messages travel.
 
-use crate::{
-    stable_sort::Order,
-    state::lab::{
-        Lab,
-        steps::{Step, StepKind},
-        survey::recent_acts,
-    },
+use crate::{stable_sort::Order, state::lab::Lab};
+use account::{
+    steps::{Step, StepKind},
+    survey::recent_acts,
 };
 use engine::{
     base::{ClientId, Index, MachineId},

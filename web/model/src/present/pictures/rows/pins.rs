@@ -8,8 +8,9 @@ use super::{
 };
 use crate::{
     present::pictures::parts::{Label, Omitted, label::mentions},
-    state::{lab::steps::Step, lesson::session::LessonSession},
+    state::lesson::session::LessonSession,
 };
+use account::steps::Step;
 use engine::{
     base::{Bytes, MachineId},
     lab::script::{Clause, clause::Figure},

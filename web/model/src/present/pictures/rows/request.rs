@@ -7,14 +7,9 @@ use crate::{
         cluster::tally::{Tally, Topic},
         pictures::parts::{Label, staging::Facet},
     },
-    state::{
-        lab::{
-            composer::key_of,
-            survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers},
-        },
-        story::cursor::has_story,
-    },
+    state::{lab::composer::key_of, story::cursor::has_story},
 };
+use account::survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers};
 use engine::{
     base::{Bytes, Index, MachineId, NodeId, Time},
     etcd::{

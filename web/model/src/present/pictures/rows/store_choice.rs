@@ -6,9 +6,8 @@ use super::{
     store::KEYS,
     store_view::{Difference, StoreView},
 };
-use crate::{
-    present::pictures::parts::label::Purpose, stable_sort::Order, state::lab::survey::recent_acts,
-};
+use crate::{present::pictures::parts::label::Purpose, stable_sort::Order};
+use account::survey::recent_acts;
 use engine::{
     base::{Bytes, MachineId},
     etcd::{

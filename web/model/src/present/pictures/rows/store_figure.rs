@@ -12,8 +12,8 @@ use super::{
 use crate::{
     present::pictures::parts::{Disks, Label},
     stable_sort::Order,
-    state::lab::survey::recent_acts,
 };
+use account::survey::recent_acts;
 use engine::{
     base::Bytes,
     etcd::{

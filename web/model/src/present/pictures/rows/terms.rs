@@ -12,16 +12,11 @@ use crate::{
         },
         pictures::parts::Disks,
     },
-    state::{
-        lab::{
-            Lab,
-            steps::{
-                StepKind,
-                rounds::{Decision, Probe, Round, Vote},
-            },
-        },
-        lesson::session::LessonSession,
-    },
+    state::{lab::Lab, lesson::session::LessonSession},
+};
+use account::steps::{
+    StepKind,
+    rounds::{Decision, Probe, Round, Vote},
 };
 use engine::base::SmallMap;
 use engine::{

@@ -3,12 +3,9 @@
 
 use crate::{
     present::pictures::parts::staging::Facet,
-    state::lab::{
-        Lab,
-        clock::pace::Motion,
-        steps::{Step, StepKind, Turn},
-    },
+    state::lab::{Lab, clock::pace::Motion},
 };
+use account::steps::{Step, StepKind, Turn};
 use engine::base::{Index, MachineId, Time};
 
 const LOG: [Facet; 4] = [Facet::Role, Facet::Log, Facet::Committed, Facet::Wal];

@@ -7,7 +7,7 @@ pub mod playback;
 mod stepping;
 pub mod wait;
 
-use super::steps::{Step, StepKind, Zoom};
+use account::steps::{Step, StepKind, Zoom};
 use engine::{
     base::{MachineId, Time},
     sim::{

@@ -5,7 +5,7 @@
 //! step ─ its turns ─ slow motion ─ wait ─ lead-in ─ arrival ─ next step
 //! ```
 
-use crate::state::lab::steps::{Hold, Rank, Step, StepKind, Turn, Zoom};
+use account::steps::{Hold, Rank, Step, StepKind, Turn, Zoom};
 use engine::{base::Time, lab::insight::story};
 
 /// Virtual milliseconds in a real one, while there's no step to show.

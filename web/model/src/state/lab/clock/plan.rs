@@ -5,12 +5,10 @@ use super::{
     pace::{self, Cue, Leg, Motion},
     playback::Speed,
 };
-use crate::state::{
-    lab::{
-        steps::{NearbySteps, Rank, Step, StepKind, Turn, Zoom, shown_trip},
-        survey::recent_acts,
-    },
-    ui::level::Part,
+use account::{
+    Part,
+    steps::{NearbySteps, Rank, Step, StepKind, Turn, Zoom, shown_trip},
+    survey::recent_acts,
 };
 use engine::{
     base::{MachineId, Time},

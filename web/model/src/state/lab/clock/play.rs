@@ -4,7 +4,8 @@ use super::{
     pace::Motion,
     playback::{PauseWhen, Playhead, SPEEDS},
 };
-use crate::state::lab::{Lab, steps::StepKind, terminal::scrollback::LineKind};
+use crate::state::lab::{Lab, terminal::scrollback::LineKind};
+use account::steps::StepKind;
 use engine::{
     base::{MachineId, Time},
     lab::{insight::story::Story, script},

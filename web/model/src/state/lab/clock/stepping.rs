@@ -4,13 +4,11 @@ use super::{
     Clock, Excerpt,
     pace::{self, Leg, Motion},
 };
-use crate::state::{
-    lab::{
-        Lab, memory,
-        steps::{NearbySteps, Rank, Step, StepKind},
-        survey::reaches_majority,
-    },
-    ui::level::Part,
+use crate::state::lab::Lab;
+use account::{
+    Part,
+    steps::{NearbySteps, Rank, Step, StepKind},
+    survey::{can_run_twice, reaches_majority},
 };
 use engine::{
     base::{MachineId, Time},
@@ -142,7 +140,7 @@ impl Lab {
     /// Returns false if › would find nothing to go to.
     pub fn has_next_step(&self) -> bool {
         // where nothing can be foreseen, a step may still come
-        let is_blind = self.is_live() || !memory::can_run_twice(self.timeline.world());
+        let is_blind = self.is_live() || !can_run_twice(self.timeline.world());
         let may_come =
             (is_blind || self.terminals.pending.owes_answer()) && !self.timeline.is_full();
         self.timeline.in_the_past() || may_come || self.nearby_steps().next().is_some()

@@ -1,11 +1,10 @@
 //! The long waits, in which only a timer runs, and the ways to get through them.
 
 use super::{pace::LEAD_IN, play::MOMENTS_PER_CHECK};
-use crate::state::lab::{
-    Lab,
+use crate::state::lab::{Lab, terminal::scrollback::Block};
+use account::{
     steps::StepKind,
     survey::{is_removed, reaches_majority, renewer, resumed_watch},
-    terminal::scrollback::Block,
 };
 use engine::{
     base::{NOWHERE, Time},

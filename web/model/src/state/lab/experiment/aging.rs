@@ -2,9 +2,10 @@
 //! minutes in slow motion. So a click on such a change first lets that time pass.
 
 use crate::state::lab::{
-    Lab, memory,
+    Lab,
     terminal::order::{ANSWER_MOMENTS, foresee_exit},
 };
+use account::survey::can_run_twice;
 use engine::{
     base::Time,
     etcd::server::{MemberListRequest, Request},
@@ -20,7 +21,7 @@ impl Lab {
     pub(crate) fn age_for(&mut self, command: &Command) {
         let Some(action) = command.actions().pop().filter(changes_members) else { return };
         // a live cluster keeps its own time
-        if self.is_live() || !memory::can_run_twice(self.timeline.world()) {
+        if self.is_live() || !can_run_twice(self.timeline.world()) {
             return;
         }
         let Some(mut seconds @ 1..) = self.seconds_until_accepted(&action) else { return };

@@ -1,6 +1,7 @@
 //! Which actions belong to one click, so that one Undo takes all of them back.
 
-use crate::state::lab::{Lab, survey::recent_acts};
+use crate::state::lab::Lab;
+use account::survey::recent_acts;
 use engine::{
     etcd::server::Request,
     sim::{

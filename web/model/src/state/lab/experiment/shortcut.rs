@@ -4,9 +4,9 @@ use crate::state::lab::{
     Lab,
     clock::wait::{Wait, leader},
     composer::{Composer, Verb, command_line, word},
-    survey::{is_majority, is_running_voter, needs_login, recent_acts},
     terminal::scrollback::FIRST,
 };
+use account::survey::{is_majority, is_running_voter, needs_login, recent_acts};
 use engine::{
     base::{MachineId, Time},
     etcd::{

@@ -16,8 +16,12 @@ use super::{
     shell::Job,
     typed::{Typed, TypedLine, is_run, parse},
 };
-use crate::state::lab::decisions::command::{ended_commands, ended_requests};
-use crate::state::lab::{Lab, memory, steps::StepKind};
+use crate::state::lab::Lab;
+use account::{
+    decisions::command::{ended_commands, ended_requests},
+    steps::StepKind,
+    survey::can_run_twice,
+};
 use engine::{
     base::Time,
     etcd::server::RpcError,
@@ -216,7 +220,7 @@ impl Lab {
 
         let command = (waiting.client, waiting.command);
         let now = self.timeline.now();
-        memory::can_run_twice(world)
+        can_run_twice(world)
             && foresee_exit(world.clone(), now, command, moments.min(ANSWER_MOMENTS)).is_some()
     }
 

@@ -6,7 +6,7 @@ use super::{
     scrollback::{Block, LineKind, Scrollback, TerminalId},
     typed::{UNDO, last_act},
 };
-use crate::state::lab::survey::foremost_peer;
+use account::survey::foremost_peer;
 use engine::base::SmallSet;
 use engine::{
     base::{NOWHERE, Text, ToText},

@@ -5,9 +5,9 @@ use crate::{
         answer::Plain,
         request::{Asked, ProgramState},
     },
-    state::lab::steps::rounds::Declined,
     words,
 };
+use account::steps::rounds::Declined;
 use engine::{
     base::{Index, MachineId},
     sim::ClientId,

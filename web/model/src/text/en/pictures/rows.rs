@@ -11,12 +11,10 @@ use crate::{
             },
         },
     },
-    state::{
-        lab::steps::rounds::{Decision, Reason},
-        ui::options::Half,
-    },
+    state::ui::options::Half,
     words,
 };
+use account::steps::rounds::{Decision, Reason};
 use engine::base::{Index, MachineId, Term};
 
 words! {

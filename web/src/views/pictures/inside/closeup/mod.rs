@@ -14,6 +14,7 @@ mod view;
 
 use super::{database, key_index, leases, raft, txn, wal, watchers};
 use crate::views::pictures::parts::{details::Detail, member::why_down};
+use account::{Part, steps::Steps};
 use engine::{
     etcd::snap,
     sim::{Machine, timeline::Timeline},
@@ -24,11 +25,7 @@ use model::{
         parts::{Omitted, short_names::ShortNames},
     },
     scene::{ElementKind, Em, Id, Scene, Style, Text, Theme},
-    state::{
-        State,
-        lab::steps::Steps,
-        ui::{level::Part, options::Choice},
-    },
+    state::{State, ui::options::Choice},
     text::{Words, size},
 };
 use std::collections::BTreeMap;

@@ -12,15 +12,13 @@ use crate::{
         player::{Player, symbol},
     },
 };
+use account::Part;
 use model::{
     present::{cluster::frame::MemberView, pictures::parts::Omitted},
     scene::{Element, ElementKind, Hue, Id, Inner, Layer, Rect, Scene},
     state::{
         msg::{Keep, Msg},
-        ui::{
-            level::{Level, Part},
-            options::Choice,
-        },
+        ui::{level::Level, options::Choice},
     },
     text::Words,
 };

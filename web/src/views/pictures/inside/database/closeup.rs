@@ -8,6 +8,7 @@ use crate::views::pictures::{
     inside::closeup::{CloseUp, CloseUpBuilder, Source},
     parts::blue_if,
 };
+use account::Part;
 use engine::{
     base::Index,
     etcd::{bolt::PageKind, server::Request},
@@ -24,7 +25,7 @@ use model::{
         Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Origin, Point, Rect, Shape, Style,
         Text, Tone,
     },
-    state::ui::{level::Part, options::Choice},
+    state::ui::options::Choice,
     text::{Words, measure::count, size},
 };
 

@@ -1,6 +1,7 @@
 //! The database file as a row of pages, with its sizes.
 
 use crate::views::pictures::{inside::closeup::CloseUpBuilder, parts::blue_if};
+use account::steps::StepKind;
 use engine::etcd::{
     backend::Bucket,
     bolt::{PageKind, PageView},
@@ -13,7 +14,7 @@ use model::{
     },
     scene::{Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Rect, Shape, Style, Text, Tone},
     stable_sort::Order,
-    state::{lab::steps::StepKind, ui::options::Choice},
+    state::ui::options::Choice,
     text::size,
 };
 use std::cmp::Reverse;

@@ -3,6 +3,7 @@
 
 use super::node;
 use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
+use account::survey::{has_slow_disk, is_quorum, quorum_size};
 use engine::{
     base::{Index, NONE},
     etcd::{
@@ -21,7 +22,6 @@ use model::{
     },
     scene::{Anchor, Beat, Em, Hue, Layer, Origin, Rect, Shape, Style, Text, Tone},
     stable_sort::Order,
-    state::lab::survey::{has_slow_disk, is_quorum, quorum_size},
 };
 
 const SMALL_SHEETS_HEIGHT: Em = Em(9.6);

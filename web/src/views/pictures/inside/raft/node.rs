@@ -1,6 +1,7 @@
 //! What a Raft node is besides its log: its role, its timer and votes, and its last list of jobs.
 
 use crate::views::pictures::{inside::closeup::CloseUpBuilder, parts::blue_if};
+use account::decisions::member::{Ready, last_ready};
 use engine::{
     base::{Index, NONE, Name},
     etcd::{
@@ -12,7 +13,6 @@ use model::{
     present::{cluster::group, pictures::closeup::wal::RecordKind},
     scene::{Anchor, Element, Em, Gauge, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
     stable_sort::Order,
-    state::lab::decisions::member::{Ready, last_ready},
     text::Span,
 };
 

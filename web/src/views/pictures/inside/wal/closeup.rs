@@ -2,6 +2,11 @@
 
 use super::fields;
 use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
+use account::{
+    Part,
+    decisions::member::{StartStep, StartView},
+    steps::StepKind,
+};
 use engine::{
     base::Names,
     etcd::{
@@ -25,11 +30,7 @@ use model::{
         Anchor, Beat, Element, Em, Gauge, Hue, Inner, Layer, Origin, Point, Rect, Shape, Style,
         Text, Tone,
     },
-    state::lab::decisions::member::{StartStep, StartView},
-    state::{
-        lab::steps::StepKind,
-        ui::{level::Part, options::Choice},
-    },
+    state::ui::options::Choice,
     text::{measure, size},
 };
 

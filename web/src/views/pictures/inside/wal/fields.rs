@@ -5,11 +5,11 @@ use crate::views::pictures::{
     inside::closeup::{CloseUpBuilder, Source},
     parts::content,
 };
+use account::survey::recent_acts;
 use engine::sim::{Action, DiskFile};
 use model::{
     present::pictures::closeup::wal::{Field, FieldValue, OpenRecord, Record, RecordContent},
     scene::{Anchor, Beat, Em, Hue, Layer, Rect, Style, Text, Theme, Tone},
-    state::lab::survey::recent_acts,
     text::Words,
 };
 

@@ -11,13 +11,13 @@ use crate::views::pictures::{
         },
     },
 };
+use account::decisions::member::{StartStep, StartView};
 use engine::{base::Names, lab::script::commands::dump};
 use model::{
     present::pictures::closeup::{
         wal::{Record, Segment, SegmentView},
         wal_index::WalIndex,
     },
-    state::lab::decisions::member::{StartStep, StartView},
     text::{Span, Words},
 };
 

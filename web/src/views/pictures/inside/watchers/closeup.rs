@@ -5,6 +5,7 @@ use crate::views::pictures::{
     inside::closeup::{CloseUp, CloseUpBuilder, Source},
     parts::{blue_if, watcher::last_segment},
 };
+use account::steps::StepKind;
 use engine::{
     etcd::{
         mvcc::{Row, watcher::Watched},
@@ -28,7 +29,7 @@ use model::{
     scene::{
         Anchor, Beat, Em, Gauge, Hue, Inner, Layer, Origin, Point, Rect, Shape, Style, Text, Tone,
     },
-    state::{lab::steps::StepKind, ui::options::Choice},
+    state::ui::options::Choice,
     text::names,
 };
 

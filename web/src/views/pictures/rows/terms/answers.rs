@@ -6,6 +6,7 @@ use crate::views::pictures::parts::{
     details::{Detail, cells},
     member::label,
 };
+use account::steps::rounds::{Decision, ProbeResult};
 use model::{
     present::pictures::rows::{
         Row, Rows,
@@ -15,7 +16,6 @@ use model::{
         Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Point, Rect, Scene, Shape, Style, Text,
         Tone,
     },
-    state::lab::steps::rounds::{Decision, ProbeResult},
     text::Words,
 };
 

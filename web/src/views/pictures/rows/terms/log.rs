@@ -1,6 +1,7 @@
 //! One log as a line of terms, and the marks of the leader's probes above it.
 
 use super::{Drawing, RowFrames, detail};
+use account::steps::rounds::ProbeResult;
 use engine::base::Index;
 use model::{
     present::pictures::rows::{
@@ -11,7 +12,6 @@ use model::{
         Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Origin, Point, Rect, Scene, Shape,
         Style, Text, Tone,
     },
-    state::lab::steps::rounds::ProbeResult,
 };
 
 /// The type of the term that a voter compares.

@@ -1,7 +1,7 @@
 //! The steps around the playhead, both recorded and foreseen.
 
 use super::{Rank, Step, StepKind, Steps, Zoom};
-use crate::state::lab::memory;
+use crate::survey::can_run_twice;
 use engine::{base::MachineId, sim::timeline::Timeline};
 
 /// Of an action with more steps, only those around the playhead matter to a picture.
@@ -9,11 +9,11 @@ const NEARBY_STEPS: usize = 100;
 
 #[derive(Clone, Copy)]
 pub struct NearbySteps<'a> {
-    pub(crate) timeline: &'a Timeline,
-    pub(crate) steps: &'a Steps,
-    pub(crate) zoom: Zoom,
+    pub timeline: &'a Timeline,
+    pub steps: &'a Steps,
+    pub zoom: Zoom,
     /// The next action comes by itself, from pasted lines or from a live cluster.
-    pub(crate) is_streaming: bool,
+    pub is_streaming: bool,
 }
 
 impl<'a> NearbySteps<'a> {
@@ -86,7 +86,7 @@ impl<'a> NearbySteps<'a> {
     pub fn foreseen(self) -> &'a [Step] {
         let is_last =
             self.timeline.acts().last().is_none_or(|it| it.moment <= self.timeline.cursor());
-        if is_last && !self.is_streaming && memory::can_run_twice(self.timeline.world()) {
+        if is_last && !self.is_streaming && can_run_twice(self.timeline.world()) {
             self.steps.foreseen(self.timeline)
         } else {
             &[]

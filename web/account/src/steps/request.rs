@@ -7,7 +7,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "it follows one request")]
 
 use super::{Discard, StepKind, reader::Findings};
-use crate::state::lab::decisions::member::applied_entries;
+use crate::decisions::member::applied_entries;
 use engine::{
     base::{ClientId, Index, MachineId, NONE, NOWHERE, RequestId},
     etcd::{

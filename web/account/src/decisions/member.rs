@@ -16,7 +16,7 @@ use engine::{
 };
 
 /// Returns a decision, if it's one of etcd and not of a machine or a client.
-pub(in crate::state::lab) fn of_server(trace: &sim::Trace) -> Option<&Trace> {
+pub(crate) fn of_server(trace: &sim::Trace) -> Option<&Trace> {
     if let What::Server(decision) = &trace.what { Some(decision) } else { None }
 }
 

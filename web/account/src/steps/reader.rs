@@ -7,7 +7,7 @@ use super::{
     rounds::{Origin, Reason, RoundLog},
     watch::WatchReader,
 };
-use crate::stable_sort::Order;
+use engine::base::stable_sort::Order;
 use engine::{
     base::{Index, MachineId, NOWHERE, Time},
     etcd::{

@@ -1,7 +1,7 @@
 //! What the recording says about leases. A member only knows their present.
 
 use super::{Step, StepKind};
-use crate::state::lab::decisions::member::of_server;
+use crate::decisions::member::of_server;
 use engine::{
     base::{Bytes, MachineId, Time},
     etcd::{

@@ -4,7 +4,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks its answers out of all decisions")]
 
 use super::{StepKind, reader::Findings};
-use crate::state::lab::survey::is_quorum;
+use crate::survey::is_quorum;
 use engine::base::{SmallMap, SmallSet};
 use engine::{
     base::{Index, MachineId, NONE, Name, NodeId, Term},

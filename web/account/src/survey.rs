@@ -8,6 +8,7 @@ use engine::{
         lease::LeaseId,
         raft::tracker::quorum::{Joint, VoteResult},
         server::{EtcdServer, Request},
+        snap,
     },
     sim::{
         Client, ClientId, Machine, Outstanding, Peer, World,
@@ -224,3 +225,15 @@ pub fn is_slow(world: &World, a: MachineId, b: MachineId) -> bool {
     let network = world.network();
     network.latency_between(a, b).0 > network.latency.1
 }
+
+/// Returns true if a copy of the world may run ahead. It would repeat a snapshot or a defrag.
+pub fn can_run_twice(world: &World) -> bool {
+    largest_database(world) < TOO_LARGE_TO_REPEAT
+}
+
+/// Returns the size of the largest database file, in bytes.
+pub fn largest_database(world: &World) -> u64 {
+    world.machines().map(|machine| machine.disk.written(snap::DB)).max().unwrap_or(0)
+}
+
+const TOO_LARGE_TO_REPEAT: u64 = 4 << 20;

@@ -6,7 +6,7 @@
 //! words in `text/steps.rs`, and for its check in `web/model/tests/steps/truth.rs`.
 
 use super::rounds::Vote;
-use crate::state::ui::level::Part;
+use crate::Part;
 use engine::{
     base::{ClientId, Index, MachineId, Term},
     etcd::lease::LeaseId,

@@ -19,7 +19,7 @@
 //! | a step's words, which the headline also uses once it's over | `text/en/steps.rs` |
 //! | who has voted, why not, and when an election has failed | `RoundLog` in `rounds.rs` |
 //! | what became of a write | the engine's `Path::fate`. If that's open, `Path::doubt` says why |
-//! | any other past decision | `state/lab/decisions/` |
+//! | any other past decision | `decisions/` |
 //!
 //! `xtask/tests/house/imports.rs` lists the few files that may look into a trace.
 //!
@@ -60,10 +60,7 @@ pub use kind::{Discard, StepKind, Turn};
 pub use muted::Muted;
 pub use nearby::NearbySteps;
 
-use crate::state::{
-    lab::{decisions::member::txn_decisions, survey::is_at_rest},
-    ui::level::{Level, Part},
-};
+use crate::{Part, decisions::member::txn_decisions, survey::is_at_rest};
 use engine::{
     base::{Index, MachineId, Time},
     sim::{MomentId, World, timeline::Timeline},
@@ -125,15 +122,6 @@ pub enum Zoom {
 }
 
 impl Zoom {
-    pub fn new(level: Level, member: Option<MachineId>) -> Zoom {
-        match (member, level.part()) {
-            _ if level == Level::Programs => Zoom::Clients,
-            (Some(member), Some(part)) => Zoom::Part(member, part),
-            (Some(member), None) => Zoom::Member(member),
-            (None, _) => Zoom::Cluster,
-        }
-    }
-
     pub fn part(self) -> Option<Part> {
         if let Zoom::Part(_, part) = self { Some(part) } else { None }
     }
@@ -315,19 +303,19 @@ impl Steps {
     }
 
     /// Keeps the world at the playhead, for the moment that comes next.
-    pub(super) fn keep_world(&self, timeline: &Timeline) {
+    pub fn keep_world(&self, timeline: &Timeline) {
         let kept = (timeline.cursor() + 1, Rc::new(timeline.world().clone()));
         self.before.replace(Some(kept));
     }
 
     /// Returns the next few steps after the end of the recording.
-    pub(super) fn foreseen(&self, timeline: &Timeline) -> &[Step] {
+    pub fn foreseen(&self, timeline: &Timeline) -> &[Step] {
         let steps = &self.forecast.get_or_init(|| self.look_ahead(timeline)).steps;
         &steps[steps.partition_point(|step| step.moment <= timeline.head())..]
     }
 
     /// Drops a forecast that the recording has used up. Doing so all the time would run a load twice.
-    pub(super) fn renew_forecast(&mut self, timeline: &Timeline) {
+    pub fn renew_forecast(&mut self, timeline: &Timeline) {
         if self.forecast.get().is_some_and(|it| it.last_moment <= timeline.head()) {
             self.forecast.take();
         }

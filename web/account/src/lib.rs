@@ -1,0 +1,17 @@
+//! The account of a run: what has happened, as plain values without words.
+//!
+//! It only reads the engine's recording, and knows nothing of the page's state. So the headline, the captions and the pictures
+//! can't disagree about a fact that they get from here.
+//!
+//! [`steps`] divides a run into stretches that one sentence can tell, and [`decisions`] looks up single events. [`survey`]
+//! answers questions about one moment, such as who reaches a majority.
+
+// a new variant must make the compiler ask what it means
+#![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
+
+pub mod decisions;
+mod part;
+pub mod steps;
+pub mod survey;
+
+pub use part::Part;

@@ -1,6 +1,7 @@
-//! The page's views and its application. The crate `model` has the state and the values to draw.
+//! The page's views and its application. The crate `model` has the state and the values to draw, and `account` says what has
+//! happened in a run.
 //!
-//! These rules hold for both crates.
+//! These rules hold for all three.
 //!
 //! # State
 //!

@@ -4,11 +4,12 @@
 //! can't disagree about a fact that they get from here.
 //!
 //! [`steps`] divides a run into stretches that one sentence can tell, and [`decisions`] looks up single events. [`survey`]
-//! answers questions about one moment, such as who reaches a majority.
+//! answers questions about one moment, such as who reaches a majority, and [`answer`] says what a client was told.
 
 // a new variant must make the compiler ask what it means
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
 
+pub mod answer;
 pub mod decisions;
 mod part;
 pub mod steps;

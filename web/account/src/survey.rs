@@ -6,6 +6,7 @@ use engine::{
     etcd::{
         etcdctl::watching::One,
         lease::LeaseId,
+        mvcc::{KeyIndex, Revision, Store},
         raft::tracker::quorum::{Joint, VoteResult},
         server::{EtcdServer, Request},
         snap,
@@ -224,6 +225,11 @@ const RECENT_REVISIONS: usize = 200;
 pub fn is_slow(world: &World, a: MachineId, b: MachineId) -> bool {
     let network = world.network();
     network.latency_between(a, b).0 > network.latency.1
+}
+
+/// Returns the revision of a key's value, if it has one.
+pub fn last_put(store: &Store, key: &[u8]) -> Option<Revision> {
+    store.key_index(key).filter(|index| index.is_live()).map(KeyIndex::modified)
 }
 
 /// Returns true if a copy of the world may run ahead. It would repeat a snapshot or a defrag.

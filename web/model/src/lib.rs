@@ -4,7 +4,7 @@
 //! the rule behind each decision. `text` has the words, and `scene` the types that a picture is
 //! made of.
 //!
-//! The crate `web` has the views. `web/src/lib.rs` lists the rules that hold for both crates.
+//! The crate `web` has the views. `web/src/lib.rs` lists the rules of the page.
 
 // a new variant must make the compiler ask what it means
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]

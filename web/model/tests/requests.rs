@@ -1,15 +1,13 @@
 //! The list of real programs' requests.
 
 use crate::support::cluster::{led, run};
+use account::answer::{Answer, ReadResult, Success};
 use engine::{
     base::Time,
     lab::insight::story::Story,
     sim::{Scenario, timeline::Timeline},
 };
-use model::present::{
-    cluster::frame::Answer,
-    requests::{Fold, Item, Outcome, PAGE_ROWS, Page, Requests, Row},
-};
+use model::present::requests::{Fold, Item, Outcome, PAGE_ROWS, Page, Requests, Row};
 
 /// `put a 1`, `get a`, `get a --rev=1000000`, `watch a` and `watch b`.
 const PUT: &str = "n1 Put CgFhEgEx";
@@ -57,7 +55,7 @@ impl Recording {
 }
 
 fn written(revision: i64) -> Outcome {
-    Outcome::Other(Answer::Written { revision })
+    Outcome::Answered(Answer::Ok(Success::Written { revision }))
 }
 
 fn events(count: usize, is_over: bool) -> Outcome {
@@ -75,9 +73,13 @@ fn a_small_program_has_all_its_answers_also_after_a_reload() {
     it.requests = Requests::default();
     assert_eq!(it.list(None), followed);
     let error = "etcdserver: mvcc: required revision is a future revision";
-    let mut expected = vec![Outcome::Keys(0)];
+    let found = |result, first| Outcome::Answered(Answer::Found { result, first, is_old: false });
+    let mut expected = vec![found(ReadResult::Keys(0), None)];
     expected.extend((2..62).map(written));
-    expected.extend([Outcome::Value("1".into()), Outcome::Failed(error.into())]);
+    expected.extend([
+        found(ReadResult::Value("1".into()), Some(("a".into(), "1".into()))),
+        Outcome::Failed(error.into()),
+    ]);
     assert_eq!(it.outcomes(), expected);
     let put = &followed.0[1];
     assert_eq!((put.client, &*put.command, put.member.0), (2, "put a 1", 1));
@@ -163,7 +165,7 @@ fn each_renewal_keeps_its_answer_when_the_stream_breaks() {
     it.send(1, 2, "n1 LeaseKeepAlive CAc=");
     it.send(1, 2, "n1 LeaseKeepAlive CAg= --stream=2");
     it.run("crash n1; run 1s");
-    let lease = |id, ttl| Outcome::Other(Answer::Lease { id, ttl });
+    let lease = |id, ttl| Outcome::Answered(Answer::Ok(Success::Lease { id, ttl }));
     assert_eq!(it.outcomes(), [lease(7, 60), lease(7, 60), lease(8, 0)]);
 }
 

@@ -8,7 +8,7 @@ use engine::{
 };
 use model::{
     present::{
-        cluster::frame::{self, Frame},
+        cluster::{frame, frame::Frame},
         pictures::handles::sides,
     },
     state::lab::{

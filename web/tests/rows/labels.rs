@@ -2,6 +2,7 @@
 
 use super::Viewer;
 use crate::support::words::EN;
+use account::answer::Answer;
 use engine::{base::MachineId, sim::timeline::Timeline};
 use model::{
     present::{
@@ -9,7 +10,7 @@ use model::{
         pictures::{
             inside::watchers::Cursor,
             parts::short_names::{Drawn, ShortNames, WrittenAt},
-            rows::request::{Answer, Progress},
+            rows::request::Progress,
         },
     },
     state::lab::{Lab, Selection, newest},
@@ -40,7 +41,7 @@ fn an_answer_counts_its_keys_and_is_only_old_if_one_of_them_has_changed() {
             "isolate n1; put ab 4 --endpoints=n3; get {read} --consistency=s --endpoints=n1"
         ));
         let request = Viewer::default().look(&lab).0.request.expect(read);
-        let Progress::Ended(Answer::Found { result, is_old }) = request.progress else {
+        let Progress::Ended(Answer::Found { result, is_old, .. }) = request.progress else {
             panic!("{request:?}")
         };
         assert_eq!((&*Words::EN.rows.found(&result), is_old), expected, "{read}");

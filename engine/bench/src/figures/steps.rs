@@ -4,11 +4,11 @@ use crate::{
     host,
     report::{Report, median},
 };
+use account::steps::Steps;
 use engine::{
     lab::script::run_line,
     sim::{Scenario, timeline::Timeline},
 };
-use model::state::lab::steps::Steps;
 
 const ROUNDS: usize = 9;
 /// Requests, an election and a repair.

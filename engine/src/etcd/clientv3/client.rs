@@ -105,6 +105,23 @@ pub enum ClientError {
 }
 
 impl ClientError {
+    /// Returns true if a deadline has passed, at the client or at its member.
+    pub fn is_timeout(&self) -> bool {
+        use RpcError as E;
+        matches!(
+            self,
+            ClientError::DeadlineExceeded
+                | ClientError::Rpc(
+                    E::DeadlineExceeded
+                        | E::Timeout
+                        | E::TimeoutDueToLeaderFail
+                        | E::TimeoutDueToConnectionLost
+                        | E::TimeoutWaitAppliedIndex
+                        | E::TimeoutLeaderTransfer
+                )
+        )
+    }
+
     /// Returns true if a write with this error may have been carried out, or may still be.
     pub fn leaves_open(&self) -> bool {
         use RpcError as E;

@@ -2,10 +2,7 @@
 
 use super::{
     headline::change::ChangeKind,
-    pictures::{
-        parts::{Omitted, label},
-        rows::answer::is_timeout,
-    },
+    pictures::parts::{Omitted, label},
 };
 use crate::state::{
     State,
@@ -16,6 +13,7 @@ use crate::state::{
     ui::level::Level,
 };
 use account::{
+    answer::{Answer, ReadResult, Success},
     steps::{Step, StepKind},
     survey::recent_acts,
 };
@@ -30,7 +28,7 @@ use engine::{
         script::{TERMINAL, syntax::parse::parse_for_any},
     },
     sim::{
-        Action, Outcome, Peer, Reach, World,
+        Action, Peer, Reach, World,
         timeline::{Act, Timeline},
     },
 };
@@ -91,6 +89,7 @@ pub enum ListChange {
     Removed,
 }
 
+/// The sentences that a caption has for an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reply {
     Ok,
@@ -160,8 +159,9 @@ impl<'a> Caption<'a> {
             }
             StepKind::Answered { client } | StepKind::Failed { client } => {
                 let last = timeline.world().client(client).and_then(|it| it.last());
-                let (reply, pet) =
-                    last.map_or((Reply::Other, ""), |(_, outcome)| Reply::new(outcome));
+                let (reply, pet) = last.map_or((Reply::Other, ""), |(_, outcome)| {
+                    Reply::of(&Answer::new(timeline.world(), None, outcome))
+                });
                 // a command may fail without a request, or in spite of its last one
                 let has_failed = matches!(step.kind, StepKind::Failed { .. });
                 Caption::Gets(
@@ -282,20 +282,20 @@ impl ListChange {
 }
 
 impl Reply {
-    fn new(outcome: &Outcome) -> (Reply, &'static str) {
-        match outcome {
-            Ok(Response::Put(_)) => (Reply::Ok, ""),
-            Ok(Response::Range(found))
-                if let [only] = &found.kvs[..]
-                    && let Some(pet) = label::pet(&only.value) =>
+    /// Returns the sentence for an answer, and the pet in it.
+    fn of(answer: &Answer) -> (Reply, &'static str) {
+        match answer {
+            Answer::Ok(Success::Written { .. }) => (Reply::Ok, ""),
+            Answer::Ok(Success::Held { .. }) => (Reply::Held, ""),
+            Answer::Failure { .. } => (Reply::NotHeld, ""),
+            Answer::Found { result: ReadResult::Value(value), .. }
+                if let Some(pet) = label::pet(value) =>
             {
                 (Reply::Value, pet)
             }
-            Ok(Response::Txn(txn)) if txn.succeeded => (Reply::Held, ""),
-            Ok(Response::Txn(_)) => (Reply::NotHeld, ""),
-            Ok(_) => (Reply::Other, ""),
-            Err(error) if is_timeout(error) => (Reply::Timeout, ""),
-            Err(_) => (Reply::Error, ""),
+            Answer::Ok(_) | Answer::Found { .. } => (Reply::Other, ""),
+            Answer::Failed { error, .. } if error.is_timeout() => (Reply::Timeout, ""),
+            Answer::Failed { .. } => (Reply::Error, ""),
         }
     }
 }

@@ -2,7 +2,10 @@
 
 use super::{claim, variant};
 use crate::support::random_run::{BACKUP, recovery_line, runs, visitors_line};
-use account::survey::recent_acts;
+use account::{
+    answer::{Answer, has_no_verdict},
+    survey::recent_acts,
+};
 use engine::{
     base::Rng,
     lab::{
@@ -21,10 +24,7 @@ use model::{
         pictures::{
             handles::reply::replies,
             parts::Disks,
-            rows::{
-                Capacity, Rows, Source,
-                request::{Answer, Progress, has_no_verdict},
-            },
+            rows::{Capacity, Rows, Source, request::Progress},
         },
     },
     state::lab::{Lab, terminal::scrollback::FIRST},

@@ -9,10 +9,14 @@ use crate::{
     },
     views::pictures::parts::content::answer_text,
 };
+use account::answer::{Answer, ReadResult};
 use engine::sim::{MomentId, Peer};
 use gloo_timers::callback::Timeout;
 use model::{
-    present::requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row},
+    present::{
+        entry,
+        requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row, TEXT_MAX},
+    },
     state::msg::Msg,
     text::{Words, grouped, latency},
 };
@@ -141,11 +145,15 @@ fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
         Outcome::Canceled => ("unanswered", text.canceled.into()),
         Outcome::Failed(error) => ("failed", error.clone()),
         Outcome::Done => ("", "OK".into()),
-        Outcome::Value(value) => ("", value.clone()),
-        Outcome::Keys(count) => ("", text.keys(*count)),
+        Outcome::Answered(Answer::Found { result: ReadResult::Value(value), .. }) => {
+            ("", entry::text(value, TEXT_MAX))
+        }
+        Outcome::Answered(Answer::Found { result: ReadResult::Keys(count), .. }) => {
+            ("", text.keys(*count as i64))
+        }
         Outcome::Events { count, is_over: false } => ("", text.watching(*count)),
         Outcome::Events { count, is_over: true } => ("", text.watched(*count)),
-        Outcome::Other(answer) => ("", answer_text(*words, answer)),
+        Outcome::Answered(answer) => ("", answer_text(*words, answer)),
     };
     translatable(html! {
         <li class={classes!("request-row", class)}>

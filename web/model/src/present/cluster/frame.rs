@@ -3,6 +3,7 @@
 
 use super::{changes::Changes, message::Class};
 use crate::present::pictures::handles::sides::Sides;
+use account::answer::Answer;
 use engine::{
     base::{Index, MachineId, Name, NodeId, Term, Time},
     etcd::{raft, server::AlarmType},
@@ -263,62 +264,6 @@ pub struct ClientView {
     pub waits: Option<String>,
     /// The last answer that the client got.
     pub last: Option<Answer>,
-}
-
-/// A short form of the answer to a client.
-#[derive(Clone, PartialEq, Debug)]
-pub enum Answer {
-    Written {
-        revision: i64,
-    },
-    Deleted(i64),
-    /// A range without keys: only the count was requested, or no key was found.
-    Counted(i64),
-    /// The first key of a range.
-    Found {
-        key: String,
-        value: String,
-        more: bool,
-    },
-    Added(Name),
-    /// The members that the cluster has now.
-    Members(Vec<Name>),
-    /// Another member is the leader now.
-    Moved,
-    /// Whether a transaction ran its success branch or its failure branch.
-    Decided {
-        succeeded: bool,
-        revision: i64,
-    },
-    /// Old revisions were removed.
-    Compacted,
-    /// The database file was rewritten.
-    Defragmented,
-    /// The database was saved to a file of this many bytes.
-    Saved(usize),
-    /// A lease and its TTL in seconds; 0 if the lease is gone.
-    Lease {
-        id: i64,
-        ttl: i64,
-    },
-    /// The number of leases.
-    Leases(usize),
-    /// The number of events that a watcher received, and the revision in the header.
-    Events {
-        events: usize,
-        revision: i64,
-    },
-    Status {
-        member: Name,
-        term: Term,
-        index: Index,
-    },
-    /// The hash over a member's keys.
-    Hash(u32),
-    /// The fields of a response that the page has no words for.
-    Plain(String),
-    /// An error, in etcd's words.
-    Refused(String),
 }
 
 /// Running members that can reach each other, while others can't reach them.

@@ -10,24 +10,24 @@ pub mod tally;
 use super::pictures::handles::sides::Sides;
 use crate::present::pictures::lanes::message as recorded;
 use crate::stable_sort::Order;
-use account::survey::{is_majority, is_slow, recent_acts};
+use account::{
+    answer::{Answer, fields},
+    survey::{is_majority, is_slow, recent_acts},
+};
 use engine::{
-    base::{MachineId, Name, Time},
+    base::{MachineId, Time},
     etcd::{
         etcdctl::humanize_bytes,
         raft::message::Message,
         server::{Member, Response},
     },
-    lab::{
-        insight::{kubernetes, monitor::alarms},
-        script::syntax::print,
-    },
+    lab::{insight::monitor::alarms, script::syntax::print},
     sim::{
-        Action, Body, Client, Loss, Machine, Network, Outcome, Outstanding, Packet, Peer, World,
+        Action, Body, Client, Loss, Machine, Network, Outstanding, Packet, Peer, World,
         timeline::Timeline,
     },
 };
-use frame::{Answer, ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
+use frame::{ClientView, Frame, GroupView, LinkView, LostView, PacketView, Standing};
 use message::Class;
 use std::collections::BTreeMap;
 
@@ -169,7 +169,7 @@ fn client(world: &World, client: &Client) -> ClientView {
         endpoint: endpoint.unwrap_or_default(),
         paused: client.is_paused(),
         waits: waiting.map(|waiting| request_line(client, waiting)),
-        last: client.last().map(|(_, outcome)| answer(world, outcome)),
+        last: client.last().map(|(_, outcome)| Answer::new(world, None, outcome)),
     }
 }
 
@@ -185,61 +185,8 @@ fn request_line(client: &Client, waiting: &Outstanding) -> String {
     }
 }
 
-/// Returns a short form of a response.
-pub(super) fn answer(world: &World, outcome: &Outcome) -> Answer {
-    let text = |bytes: &[u8]| String::from_utf8_lossy(&kubernetes::shown(bytes)).into_owned();
-    match outcome {
-        Ok(Response::Put(put)) => Answer::Written { revision: put.header.revision },
-        Ok(Response::DeleteRange(del)) => Answer::Deleted(del.deleted),
-        Ok(Response::Range(get)) => match get.kvs.first() {
-            None => Answer::Counted(get.count),
-            Some(first) => Answer::Found {
-                key: text(&first.key),
-                value: text(&first.value),
-                more: get.kvs.len() > 1,
-            },
-        },
-        Ok(Response::MemberAdd(add)) => Answer::Added(world.name(add.member.id)),
-        Ok(Response::MemberRemove(remove)) => Answer::Members(names(world, &remove.members)),
-        Ok(Response::MemberUpdate(update)) => Answer::Members(names(world, &update.members)),
-        Ok(Response::MemberPromote(promote)) => Answer::Members(names(world, &promote.members)),
-        Ok(Response::MemberList(list)) => Answer::Members(names(world, &list.members)),
-        Ok(Response::MoveLeader(_)) => Answer::Moved,
-        Ok(Response::Alarm(_) | Response::AuthUserList(_) | Response::AuthRoleList(_)) => {
-            Answer::Counted(0)
-        }
-        Ok(Response::Status(status)) => Answer::Status {
-            member: world.name(status.header.member_id),
-            term: status.raft_term,
-            index: status.raft_index,
-        },
-        Ok(Response::HashKV(hash)) => Answer::Hash(hash.hash),
-        Ok(Response::Txn(txn)) => {
-            Answer::Decided { succeeded: txn.succeeded, revision: txn.header.revision }
-        }
-        Ok(Response::Compact(_)) => Answer::Compacted,
-        Ok(Response::Defragment(_)) => Answer::Defragmented,
-        Ok(Response::Snapshot(snapshot)) => Answer::Saved(snapshot.blob.len()),
-        Ok(Response::LeaseGrant(lease)) => Answer::Lease { id: lease.id, ttl: lease.ttl },
-        Ok(Response::LeaseKeepAlive(lease)) => Answer::Lease { id: lease.id, ttl: lease.ttl },
-        Ok(Response::LeaseTimeToLive(lease)) => Answer::Lease { id: lease.id, ttl: lease.ttl },
-        Ok(Response::LeaseRevoke(_)) => Answer::Leases(0),
-        Ok(Response::LeaseLeases(list)) => Answer::Leases(list.leases.len()),
-        Ok(Response::Watch(watch)) => {
-            Answer::Events { events: watch.events.len(), revision: watch.header.revision }
-        }
-        Ok(other) => Answer::Plain(response_brief(world, other)),
-        Err(error) => Answer::Refused(error.to_string()),
-    }
-}
-
-fn names(world: &World, members: &[Member]) -> Vec<Name> {
-    members.iter().map(|member| world.name(member.id)).collect()
-}
-
 fn members(world: &World, members: &[Member]) -> String {
-    let names = names(world, members);
-    names.iter().map(Name::to_string).collect::<Vec<_>>().join(" ")
+    members.iter().map(|member| world.name(member.id).to_string()).collect::<Vec<_>>().join(" ")
 }
 
 fn packet_view(world: &World, packet: &Packet, held: bool) -> PacketView {
@@ -318,19 +265,8 @@ pub fn response_brief(world: &World, response: &Response) -> String {
         Response::LeaseLeases(list) => list.leases.len().to_string(),
         Response::Watch(watch) if watch.events.is_empty() => "✓".to_string(),
         Response::Watch(watch) => format!("+{}", watch.events.len()),
-        other => plain(other),
+        other => fields(other),
     }
-}
-
-/// Returns the fields of a response in protobuf's text format, or `OK` if there's only the header.
-fn plain(response: &Response) -> String {
-    let mut fields = String::new();
-    response.message().each_field(&mut |field| {
-        if field.name != "header" {
-            fields += &field.text();
-        }
-    });
-    if fields.is_empty() { "OK".to_string() } else { fields.trim_end().to_string() }
 }
 
 /// Describes a Raft message with symbols that need no translation.

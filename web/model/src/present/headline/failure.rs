@@ -1,8 +1,7 @@
 //! A request that has ended with an error, and the member's grounds for it.
 
 use super::{Situation, effect::WriteStatus, obstacle::Obstacle, request::Asked};
-use crate::present::pictures::rows::request::has_no_verdict;
-use account::{decisions::command::Grounds, survey::reaches};
+use account::{answer::has_no_verdict, decisions::command::Grounds, survey::reaches};
 use engine::{base::MachineId, etcd::server::RpcError, sim::ClientError};
 
 /// A request that has ended with an error.

@@ -9,14 +9,10 @@
 use super::{
     inside::watchers::{Cursor, is_watched},
     parts::{Label, label::Purpose},
-    rows::{
-        Rows,
-        request::{Answer, Progress},
-        turn::Reveal,
-    },
+    rows::{Rows, request::Progress, turn::Reveal},
 };
 use crate::present::cluster::{frame::PacketView, message::Class};
-use account::steps::StepKind;
+use account::{answer::Answer, steps::StepKind};
 use engine::{
     base::{Index, MachineId, NodeId, Term},
     etcd::{

@@ -9,7 +9,7 @@ mod row;
 mod stream;
 
 pub use fold::{Fold, PAGE_ROWS, Page};
-pub use row::{Outcome, Row};
+pub use row::{Outcome, Row, TEXT_MAX};
 
 use account::decisions::command::ended_requests;
 use engine::{

@@ -1,10 +1,8 @@
 //! One request, with its outcome at the playhead.
 
 use super::{Call, Requests, between, message};
-use crate::present::{
-    cluster::{self, frame::Answer},
-    entry,
-};
+use crate::present::entry;
+use account::answer::{Answer, Success};
 use engine::{
     base::{MachineId, Time},
     etcd::{
@@ -43,33 +41,22 @@ pub enum Outcome {
     Failed(String),
     /// It has succeeded, and there's no short way to say more.
     Done,
-    Value(String),
-    Keys(i64),
     Events {
         count: usize,
         is_over: bool,
     },
-    Other(Answer),
+    Answered(Answer),
 }
 
 impl Outcome {
     pub(super) fn of_response(world: &World, response: &Response) -> Outcome {
-        if let Response::Range(range) = response {
-            return match &range.kvs[..] {
-                [one] if range.count == 1 && !one.value.is_empty() => {
-                    Outcome::Value(entry::text(&one.value, TEXT_MAX))
-                }
-                _ => Outcome::Keys(range.count),
-            };
+        match Answer::of_response(world, None, response) {
+            Answer::Ok(Success::Other(_) | Success::Events { .. }) => Outcome::Done,
+            answer @ (Answer::Ok(_)
+            | Answer::Failure { .. }
+            | Answer::Found { .. }
+            | Answer::Failed { .. }) => Outcome::Answered(answer),
         }
-        let answer = cluster::answer(world, &Ok(response.clone()));
-        // a client's card has a count of zero for responses that it doesn't look into
-        if matches!(response, Response::LeaseRevoke(_))
-            || matches!(answer, Answer::Counted(_) | Answer::Plain(_) | Answer::Events { .. })
-        {
-            return Outcome::Done;
-        }
-        Outcome::Other(answer)
     }
 }
 
@@ -204,4 +191,4 @@ fn watch_command(say: &WatchSay) -> String {
 }
 
 /// The most characters of a command or a value.
-const TEXT_MAX: usize = 300;
+pub const TEXT_MAX: usize = 300;

@@ -12,6 +12,7 @@
 
 mod subjects;
 
+use account::answer::Answer;
 use engine::{
     base::MachineId,
     sim::{MomentId, timeline::Timeline},
@@ -19,7 +20,7 @@ use engine::{
 use model::{
     present::{
         cluster::frame::{Frame, MemberView},
-        pictures::{handles::reply::Reply, parts::label::Purpose, rows::request::Answer},
+        pictures::{handles::reply::Reply, parts::label::Purpose},
     },
     scene::{
         Control, Element, ElementKind, Font, Gestures, Handle, HandleId, Hue, Id, Point, Rect,

@@ -1,11 +1,9 @@
 //! The member's circle at the edge of its memory, and you, where the page has no card for you.
 
 use super::Drawing;
+use account::answer::Answer;
 use model::{
-    present::pictures::{
-        parts::staging::CardId,
-        rows::request::{Answer, Request},
-    },
+    present::pictures::{parts::staging::CardId, rows::request::Request},
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Hue, Inner, Point, Rect, Ring, Scene, Shape, Style,
         Text, Tone,

@@ -1,17 +1,13 @@
 //! The client with its answer, and the request's tile on its way through the modules.
 
 use super::{Drawing, layout::TILE_SIDE};
-use account::survey::servers;
+use account::{answer::Answer, survey::servers};
 use engine::lab::script::TERMINAL;
 use model::{
     present::pictures::{
         modules::{Cargo, Leg, Module},
         parts::short_names::{Drawn, ShortNames, WrittenAt},
-        rows::{
-            clients::Client,
-            log::Entry,
-            request::{Answer, Request},
-        },
+        rows::{clients::Client, log::Entry, request::Request},
     },
     scene::{
         Anchor, CubicBezier, Element, ElementKind, Hue, Layer, Origin, Rect, Scene, Shape, Style,
@@ -45,8 +41,8 @@ impl Drawing<'_> {
         let width = frame.width() - 2 * theme.padding;
         let mut bubble = painter.request_bubble(request, width);
         // the reason tells which module has refused it
-        if let Some(Answer::Failed { reason, is_timeout: false, .. }) = request.given_answer()
-            && let reason = theme.fit([Text::literal(reason).bold().tone(Tone::Hue)], width)
+        if let Some(reason) = request.given_answer().and_then(Answer::reason)
+            && let reason = theme.fit([Text::literal(&reason).bold().tone(Tone::Hue)], width)
             && !reason.is_empty()
         {
             let id = ElementKind::Request(request.began).shared();

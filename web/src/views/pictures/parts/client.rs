@@ -1,12 +1,17 @@
 //! A client in a lesson's figure: its person with its name, and the bubble of its request.
 
 use super::{LayoutHints, Painter, entry::verb, whole_or_cut};
-use engine::{etcd::server::RpcError, lab::script::TERMINAL, sim::Peer};
+use account::answer::Answer;
+use engine::{
+    etcd::server::RpcError,
+    lab::script::TERMINAL,
+    sim::{ClientError, Peer},
+};
 use model::{
     present::pictures::rows::{
         Rows,
         clients::Client,
-        request::{Answer, Progress, Request, Wait},
+        request::{Progress, Request, Wait},
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Glyph, Hue, Inner, Point, Rect, Ring, Scene, Shape,
@@ -179,10 +184,10 @@ impl Painter<'_> {
         let word = Text::literal(self.words.rows.answer(answer));
         let mut wordings = match (answer, request.key.as_ref().zip(request.found_value())) {
             (Answer::Found { .. }, Some((key, value))) => self.value_wordings(key, value).collect(),
-            (Answer::Failed { reason, is_timeout: false, .. }, _) => {
-                let is_compacted = RpcError::Compacted.to_string().ends_with(reason);
+            (Answer::Failed { error, .. }, _) if let Some(reason) = answer.reason() => {
+                let is_compacted = *error == ClientError::Rpc(RpcError::Compacted);
                 let short = is_compacted.then(|| Text::words(self.words.store.compacted[1]));
-                [Text::literal(reason)].into_iter().chain(short).chain([word.clone()]).collect()
+                [Text::literal(&reason)].into_iter().chain(short).chain([word.clone()]).collect()
             }
             _ => vec![word.clone()],
         };
@@ -190,9 +195,7 @@ impl Painter<'_> {
             wordings.insert(0, face.clone() + word);
         }
         // a write's entry is in the picture, but nothing else says that this was a read
-        if matches!(answer, Answer::Failed { is_timeout: true, .. })
-            && verb(&request.label) == "get"
-        {
+        if answer.is_timeout() && verb(&request.label) == "get" {
             wordings.insert(0, Text::literal("get:") + wordings[0].clone());
         }
         let text = theme.fit(wordings.into_iter().map(Text::bold), width).tone(Tone::Hue);

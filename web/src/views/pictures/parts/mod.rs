@@ -22,6 +22,7 @@ pub mod store;
 mod tally;
 pub mod watcher;
 
+use account::answer::{Answer, ReadResult};
 pub use client::{ClientFrames, Portrait, client_hue, tall_client};
 use engine::{
     base::Bytes,
@@ -35,11 +36,7 @@ pub use marks::{MARK_SIZE, Mark};
 use model::{
     present::pictures::{
         parts::short_names::{ShortNames, stumps},
-        rows::{
-            Blank,
-            answer::{Answer, ReadResult},
-            network::Sheet,
-        },
+        rows::{Blank, network::Sheet},
     },
     scene::{ElementKind, Glyph, Hue, Layer, Point, PointF, Polyline, Text, Theme},
     text::Words,

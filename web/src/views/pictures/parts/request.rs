@@ -1,6 +1,7 @@
 //! A request at its member: what it asks, and what it waits for or was answered.
 
 use super::{Painter, entry::verb, whole_or_cut};
+use account::answer::Answer;
 use engine::lab::{
     insight::{fate::Fate, story::Kind},
     script::TERMINAL,
@@ -8,7 +9,7 @@ use engine::lab::{
 use model::{
     present::pictures::rows::{
         Rows,
-        request::{Answer, Flag, Progress, Request, Trip, Wait},
+        request::{Flag, Progress, Request, Trip, Wait},
         script::Script,
     },
     scene::{
@@ -98,7 +99,7 @@ impl Painter<'_> {
             Progress::Returning(_, answer) | Progress::Ended(answer) => {
                 let results: Vec<Text> = match request.key.as_ref().zip(request.found_value()) {
                     Some((key, value)) => self.value_wordings(key, value).collect(),
-                    None if matches!(answer, Answer::Ok | Answer::Failure) => {
+                    None if matches!(answer, Answer::Ok(_) | Answer::Failure { .. }) => {
                         vec![Text::literal(text.answer(answer))]
                     }
                     None => vec![Text::words(text.answer(answer))],
@@ -109,8 +110,10 @@ impl Painter<'_> {
                         result + Text::note(text.at_revision(revision))
                     }
                     (Some(caveat), _) => result + Text::note(caveat),
-                    (None, Answer::Failed { is_timeout: true, .. }) => result,
-                    (None, Answer::Failed { reason, .. }) => result + Text::literal(reason),
+                    (None, _) if let Some(reason) = answer.reason() => {
+                        result + Text::literal(&reason)
+                    }
+                    (None, Answer::Failed { .. }) => result,
                     (None, _) => Text::words(text.answered) + result,
                 };
                 results.into_iter().map(Text::bold).flat_map(|it| [long(it.clone()), it]).collect()
@@ -162,7 +165,10 @@ impl Painter<'_> {
             Answer::Failed { fate: Some(Fate::Doomed { .. } | Fate::Lost { .. }), .. } => {
                 text.will_not_commit
             }
-            Answer::Ok | Answer::Failure | Answer::Found { .. } | Answer::Failed { .. } => {
+            Answer::Ok(_)
+            | Answer::Failure { .. }
+            | Answer::Found { .. }
+            | Answer::Failed { .. } => {
                 return None;
             }
         })

@@ -3,14 +3,12 @@
 
 use super::{Canvas, card::Socket, id, program_name};
 use crate::views::pictures::parts::store::StoreFrames;
+use account::answer::Answer;
 use engine::base::{Bytes, NOWHERE};
 use model::{
-    present::pictures::{
-        programs::{
-            ProgramView, Stream,
-            traffic::{Traffic, TrafficKind},
-        },
-        rows::answer::Answer,
+    present::pictures::programs::{
+        ProgramView, Stream,
+        traffic::{Traffic, TrafficKind},
     },
     scene::{
         Anchor, CubicBezier, Element, Flight, Hue, Layer, MotionPath, Point, Rect, Shape, Style,
@@ -80,7 +78,7 @@ impl<'a> Canvas<'a> {
             && (Some(traffic.at) > self.section_start || traffic.open_request().is_some())
         {
             let has_failed = traffic.kind == TrafficKind::Compacted
-                || matches!(traffic.answer(), Some(Answer::Failed { .. } | Answer::Failure));
+                || matches!(traffic.answer(), Some(Answer::Failed { .. } | Answer::Failure { .. }));
             let hue = if has_failed || program.is_wrong() && traffic.is_put() {
                 Hue::Alarm
             } else if *is_yours {

@@ -2,6 +2,7 @@
 //! wordings, the longest first.
 
 use super::Canvas;
+use account::answer::{Answer, ReadResult};
 use engine::base::{Bytes, Time};
 use model::{
     present::{
@@ -12,7 +13,6 @@ use model::{
                 ProgramView, Stream,
                 traffic::{Condition, Operation, Traffic, TrafficKind},
             },
-            rows::answer::{Answer, ReadResult},
         },
     },
     scene::{Text, Tone},
@@ -64,17 +64,17 @@ pub(super) fn statement(
         TrafficKind::Compacted => text.watch_ended.into(),
         TrafficKind::Request { operation, condition, answer, .. } => match (answer, operation) {
             (None, _) => text.waiting.into(),
-            (Some(Answer::Ok), Operation::Put(_)) if *condition == Condition::Missing => {
+            (Some(Answer::Ok(_)), Operation::Put(_)) if *condition == Condition::Missing => {
                 text.created(key)
             }
-            (Some(Answer::Ok), Operation::Put(value)) => text.wrote(key, &label::value(value)),
-            (Some(Answer::Ok), Operation::Named(_)) => text.answered.into(),
-            (Some(Answer::Failure), _) => text.refused.into(),
+            (Some(Answer::Ok(_)), Operation::Put(value)) => text.wrote(key, &label::value(value)),
+            (Some(Answer::Ok(_)), Operation::Named(_)) => text.answered.into(),
+            (Some(Answer::Failure { .. }), _) => text.refused.into(),
             (Some(Answer::Found { result: ReadResult::Value(value), .. }), _) => {
                 text.read(&label::value(value))
             }
             (Some(Answer::Found { result: ReadResult::Keys(count), .. }), _) => text.found(*count),
-            (Some(Answer::Failed { is_timeout: true, .. }), _) => text.timed_out.into(),
+            (Some(answer), _) if answer.is_timeout() => text.timed_out.into(),
             (Some(Answer::Failed { .. }), _) => text.failed.into(),
         },
     }
@@ -172,11 +172,11 @@ impl Canvas<'_> {
                 let whole = Text::literal(format!("{name} ·")) + values[0].clone();
                 return [whole].into_iter().chain(values).collect();
             }
-            Some(Answer::Ok) if is_asked => Text::words(text.yes),
-            Some(Answer::Failure) if is_asked => Text::words(text.no),
-            Some(Answer::Failure) => Text::literal("·") + Text::words(text.not_written),
+            Some(Answer::Ok(_)) if is_asked => Text::words(text.yes),
+            Some(Answer::Failure { .. }) if is_asked => Text::words(text.no),
+            Some(Answer::Failure { .. }) => Text::literal("·") + Text::words(text.not_written),
             Some(Answer::Found { .. }) => return question,
-            Some(Answer::Ok) => Text::literal("· OK"),
+            Some(Answer::Ok(_)) => Text::literal("· OK"),
             Some(failed @ Answer::Failed { .. }) => {
                 Text::literal("·") + Text::words(self.words.rows.answer(failed))
             }

@@ -8,6 +8,7 @@ use super::{
     space::{FreeSpace, Prefer},
 };
 use crate::views::pictures::parts::{Painter, TallyBox};
+use account::answer::Answer;
 use engine::{base::MachineId, lab::script::TERMINAL};
 use model::{
     present::{
@@ -18,7 +19,7 @@ use model::{
         pictures::rows::{
             Row,
             narration::Remark,
-            request::{Answer, Progress, Request, Wait},
+            request::{Progress, Request, Wait},
         },
     },
     scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
@@ -123,7 +124,7 @@ impl Drawing<'_> {
             let is_crowded = is_second && row.tally.is_some() && !self.hints.is_guided;
             here.take_if(|it| is_crowded && it.client != TERMINAL && it.is_waiting());
             let is_counted = |it: &Request| {
-                (it.is_waiting() || it.given_answer() == Some(&Answer::Ok)) && !is_on_card(it)
+                (it.is_waiting() || it.given_answer().is_some_and(Answer::is_ok)) && !is_on_card(it)
             };
             let counted =
                 here.take_if(|it| is_counted(it) && tally.is_some() && it.tally.as_ref() == tally);

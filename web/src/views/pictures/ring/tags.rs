@@ -7,6 +7,7 @@ use super::{
     space::{FreeSpace, Prefer},
 };
 use crate::views::pictures::{handles::HandleBuilder, parts::content::answer_text};
+use account::answer::Answer;
 use engine::{
     base::MachineId,
     lab::script::TERMINAL,
@@ -14,7 +15,7 @@ use engine::{
 };
 use model::{
     present::{
-        cluster::frame::{Answer, ClientView, Role},
+        cluster::frame::{ClientView, Role},
         pictures::{
             closeup::watch::Group,
             handles::reply::{at_member, replies},
@@ -29,8 +30,7 @@ use model::{
         StorePart, Style, Text, Tone,
     },
     stable_sort::Order,
-    state::lab::Selection,
-    state::mode::HandleVisibility,
+    state::{lab::Selection, mode::HandleVisibility},
 };
 
 /// The widest tag beside a card, and on a narrow stage.
@@ -222,7 +222,7 @@ impl Drawing<'_> {
         let is_done = |client: &ClientView| {
             let is_running =
                 self.world.client(client.id).is_some_and(|it| it.commands().next().is_some());
-            let has_failed = matches!(client.last, Some(Answer::Refused(_)));
+            let has_failed = matches!(client.last, Some(Answer::Failed { .. }));
             // an old failure has no part in the steps that are told
             !is_running
                 && client.waits.is_none()
@@ -262,7 +262,7 @@ impl Drawing<'_> {
         } else {
             Style::Card
         };
-        let has_failed = matches!(view.last, Some(Answer::Refused(_)));
+        let has_failed = matches!(view.last, Some(Answer::Failed { .. }));
         let idle = if has_failed {
             self.painter.client(view.id) + Text::words(words.rows.failed).tone(Tone::Alarm)
         } else {

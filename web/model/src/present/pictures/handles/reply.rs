@@ -1,14 +1,11 @@
 //! What each member has answered you, so that the two sides of a partition can be compared.
 
 use crate::{
-    present::pictures::{
-        parts::{Label, label::Purpose},
-        rows::request::Answer,
-    },
+    present::pictures::parts::{Label, label::Purpose},
     stable_sort::Order,
     state::story::cursor::has_story,
 };
-use account::survey::recent_acts;
+use account::{answer::Answer, survey::recent_acts};
 use engine::{
     base::MachineId,
     etcd::server::Request,
@@ -44,7 +41,7 @@ impl Reply {
     }
 
     fn is_doubtful_write(&self) -> bool {
-        self.label.purpose == Purpose::Put && self.answer != Some(Answer::Ok)
+        self.label.purpose == Purpose::Put && !self.answer.as_ref().is_some_and(Answer::is_ok)
     }
 }
 
@@ -93,7 +90,9 @@ fn reply(timeline: &Timeline, act: &Act) -> Option<Reply> {
         timeline.moment(act.moment)?.event.request().filter(|(client, _)| *client == TERMINAL)?;
     let open = timeline.world().client(client)?.requests.get(&number);
     let range = if let Request::Range(range) = request { Some(range) } else { None };
-    let answer = timeline.outcome(client, number).map(|outcome| Answer::new(request, outcome));
+    let answer = timeline
+        .outcome(client, number)
+        .map(|outcome| Answer::new(timeline.world(), Some(request), outcome));
     (open.is_some() || answer.is_some()).then_some(Reply {
         began: act.moment,
         member: endpoint(&act.action).or(open.map(|open| open.member))?,

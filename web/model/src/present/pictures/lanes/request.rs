@@ -6,11 +6,8 @@ use super::{
     Activity, Bar, Wait,
     message::{Emphasis, End, Gist, MAX_MOMENTS, Message, Messages},
 };
-use crate::{
-    present::{cluster::message::Class, pictures::rows::request::Answer},
-    state::lab::Lab,
-};
-use account::decisions::member::fsync_of_entry;
+use crate::{present::cluster::message::Class, state::lab::Lab};
+use account::{answer::Answer, decisions::member::fsync_of_entry};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::server::Request,
@@ -37,7 +34,9 @@ impl RequestView {
         let outcome = timeline.outcome(sent.client, sent.request);
         RequestView {
             sent: SentRequest { end: sent.end.filter(|it| it.moment <= until), ..*sent },
-            answer: request.zip(outcome).map(|(request, outcome)| Answer::new(request, outcome)),
+            answer: request
+                .zip(outcome)
+                .map(|(request, outcome)| Answer::new(timeline.world(), Some(request), outcome)),
             request: request.cloned(),
             is_followed: false,
         }

@@ -8,8 +8,8 @@ use super::{
     store::{shown_member, value_of},
     traffic::{Traffic, TrafficKind},
 };
-use crate::present::pictures::{parts::label, rows::answer::Answer};
-use account::survey::is_isolated;
+use crate::present::pictures::parts::label;
+use account::{answer::Answer, survey::is_isolated};
 use engine::{
     base::{Bytes, RequestId, Text, Time},
     etcd::{
@@ -78,7 +78,7 @@ impl ClientHistory {
         }
 
         if let Some(client) = client.and_then(|id| world.client(id)) {
-            self.note_answers(client, moment.at);
+            self.note_answers(world, client, moment.at);
             self.note_requests(world, client);
         }
         let revision = shown_member(world).map_or(0, |(_, server)| server.store().revision());
@@ -119,7 +119,7 @@ impl ClientHistory {
         }
     }
 
-    fn note_answers(&mut self, client: &Client, now: Time) {
+    fn note_answers(&mut self, world: &World, client: &Client, now: Time) {
         // a program can give up a request, which then has no outcome
         self.traffic.retain(|program, traffic| {
             let is_known = |id| client.requests.contains_key(&id) || client.outcome(id).is_some();
@@ -140,10 +140,10 @@ impl ClientHistory {
             traffic.at = now;
             traffic.revision = outcome.as_ref().map_or(0, |response| response.header().revision);
             if let TrafficKind::Request { answer, .. } = &mut traffic.kind {
-                *answer = Some(Answer::new(&request, outcome));
+                *answer = Some(Answer::new(world, Some(&request), outcome));
             }
             if traffic.is_put()
-                && traffic.answer() == Some(&Answer::Ok)
+                && traffic.answer().is_some_and(Answer::is_ok)
                 && let Some(key) = &traffic.key
             {
                 self.writers.insert(key.clone(), (traffic.revision, client.id));

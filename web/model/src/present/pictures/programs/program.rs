@@ -6,7 +6,8 @@ use super::{
     history::ClientHistory,
     traffic::{Traffic, TrafficKind},
 };
-use crate::present::{entry::short, pictures::rows::answer::Answer};
+use crate::present::entry::short;
+use account::answer::Answer;
 use engine::{
     base::{Bytes, MachineId, NOWHERE, RequestId, Time},
     etcd::{etcdctl::Program, server::Request, transport::Body},
@@ -215,7 +216,7 @@ fn transit(
         let mut traffic = last?.clone();
         if let TrafficKind::Request { answer, .. } = &mut traffic.kind {
             let outcome = result.clone().map_err(ClientError::Rpc);
-            *answer = Some(Answer::new(request, &outcome));
+            *answer = Some(Answer::new(world, Some(request), &outcome));
         }
         traffic
     } else {

@@ -1,6 +1,6 @@
 //! What passes between a client and etcd: a request with its answer, or a watch's event.
 
-use crate::present::pictures::rows::answer::Answer;
+use account::answer::Answer;
 use engine::{
     base::{Bytes, MachineId, RequestId, Time},
     etcd::{
@@ -110,7 +110,7 @@ impl Traffic {
 
     /// Returns true if this is a refused write, and the request after it only releases a lock.
     pub(super) fn outlasts(&self, next: &Request) -> bool {
-        self.answer() == Some(&Answer::Failure)
+        matches!(self.answer(), Some(Answer::Failure { .. }))
             && matches!(next, Request::DeleteRange(_) | Request::LeaseRevoke(_))
     }
 

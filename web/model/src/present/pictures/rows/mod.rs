@@ -3,7 +3,6 @@
 //! Each row has that member's own state. A member that is down shows its disk. However large a store is, only a bounded part of it
 //! is looked at.
 
-pub mod answer;
 pub mod clients;
 mod contents;
 pub mod dropped;

@@ -1,16 +1,11 @@
 //! What a lesson lights, and what steps are about. It's never folded.
 
-use super::{
-    Contents,
-    outlook::Outlook,
-    request::{Answer, Request},
-    store,
-};
+use super::{Contents, outlook::Outlook, request::Request, store};
 use crate::{
     present::pictures::parts::{Label, Omitted, label::mentions},
     state::lesson::session::LessonSession,
 };
-use account::steps::Step;
+use account::{answer::Answer, steps::Step};
 use engine::{
     base::{Bytes, MachineId},
     lab::script::{Clause, clause::Figure},
@@ -71,7 +66,7 @@ impl Pins {
         let is_other_entry = request.index.is_some_and(|it| !self.indexes.contains(&(it as i64)));
         let is_answer_lit = session.proven().is_some()
             || session.figure().lights.iter().any(|(_, light)| light == "OK");
-        request.given_answer() == Some(&Answer::Ok)
+        request.given_answer().is_some_and(Answer::is_ok)
             && is_other_entry
             && !self.indexes.is_empty()
             && !is_answer_lit

@@ -1,7 +1,6 @@
 //! The one request that is followed: where it is, who has confirmed it, and how it ended.
 
-pub use super::answer::{Answer, ReadResult, has_no_verdict};
-use super::{answer::is_outdated, network::Lost, script::Script, turn::Reveal};
+use super::{network::Lost, script::Script, turn::Reveal};
 use crate::{
     present::{
         cluster::tally::{Tally, Topic},
@@ -9,7 +8,10 @@ use crate::{
     },
     state::{lab::composer::key_of, story::cursor::has_story},
 };
-use account::survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers};
+use account::{
+    answer::{Answer, ReadResult, Success, has_no_verdict, is_outdated},
+    survey::{foremost_peer, has_one_history, recent_acts, revision_of, servers},
+};
 use engine::{
     base::{Bytes, Index, MachineId, NodeId, Time},
     etcd::{
@@ -131,7 +133,7 @@ impl Request {
         // an answer stays until the next command, but a failure may still need its explanation
         let is_done = matches!(
             request.progress,
-            Progress::Ended(Answer::Ok | Answer::Failure | Answer::Found { .. })
+            Progress::Ended(Answer::Ok(_) | Answer::Failure { .. } | Answer::Found { .. })
         );
         let ended = path.steps.last().map_or(path.id, |step| step.moment);
         (!is_done || recent_acts(timeline).next()?.moment <= ended).then_some(request)
@@ -164,7 +166,7 @@ impl Request {
                 label: Label::new("keep-alive", ""),
                 has_arrived: true,
                 progress: if is_renewed {
-                    Progress::Ended(Answer::Ok)
+                    Progress::Ended(Answer::Ok(Success::Other("OK".into())))
                 } else {
                     Progress::Waiting(Wait::Other)
                 },
@@ -203,7 +205,8 @@ impl Request {
         let mut request = Request { client, number, ..Request::new(act.moment, member, asked) };
         match timeline.outcome(client, number) {
             Some(outcome) => {
-                request.progress = Progress::Ended(Answer::new(asked, outcome));
+                request.progress =
+                    Progress::Ended(Answer::new(timeline.world(), Some(asked), outcome));
                 request.ended = Some(act.moment);
             }
             None if own.requests.contains_key(&number) => {}
@@ -327,7 +330,7 @@ impl Request {
         followed.find_answer(timeline, request, path);
         if matches!(
             followed.progress,
-            Progress::Ended(Answer::Ok | Answer::Failure | Answer::Found { .. })
+            Progress::Ended(Answer::Ok(_) | Answer::Failure { .. } | Answer::Found { .. })
         ) {
             // the tally names the voters, so only the way to the leader stays
             followed.trails.retain(|(from, _)| *from == member);
@@ -498,7 +501,7 @@ impl Request {
         outcome: &Outcome,
         path: &Path,
     ) -> Answer {
-        let mut answer = Answer::new(request, outcome);
+        let mut answer = Answer::new(world, Some(request), outcome);
         // the entry of a refused write may be committed too, but that doesn't mean that it has happened
         if let Answer::Failed { fate, .. } = &mut answer
             && outcome.as_ref().is_err_and(has_no_verdict)

@@ -8,6 +8,7 @@ use crate::present::pictures::{
     inside::leases::Lease,
     parts::{axis::Column, staging::Facet},
 };
+use account::survey::last_put;
 use engine::{
     base::{Bytes, Index, Time},
     etcd::{
@@ -172,11 +173,6 @@ fn count_changes(index: &KeyIndex, Piece { from, to, .. }: Piece) -> usize {
         0..all.take_while(|it| it.main >= from).take(COUNTED).count()
     });
     changes.take(COUNTED).count()
-}
-
-/// Returns the revision of a key's value, if it has one.
-pub(super) fn last_put(store: &Store, key: &[u8]) -> Option<Revision> {
-    store.key_index(key).filter(|index| index.is_live()).map(KeyIndex::modified)
 }
 
 fn lease_of(store: &Store, key: &[u8]) -> Option<LeaseId> {

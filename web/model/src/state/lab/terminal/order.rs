@@ -24,7 +24,6 @@ use account::{
 };
 use engine::{
     base::Time,
-    etcd::server::RpcError,
     lab::script::{self, Command, run::Waiting},
     sim::{Action, ClientError, ClientId, MomentId, RequestId, World},
 };
@@ -278,7 +277,7 @@ pub(crate) fn foresee_exit(
         let moment = world.advance(now + ANSWER_SPAN)?;
         let mut ended =
             ended_requests(&moment).filter(|((of, id), _)| *of == client && open.contains(id));
-        if ended.any(|(_, error)| error.is_some_and(is_timeout)) {
+        if ended.any(|(_, error)| error.is_some_and(has_given_up)) {
             return None;
         }
         if let Some((_, code)) = ended_commands(&moment).find(|(id, _)| *id == (client, command)) {
@@ -294,18 +293,6 @@ pub(crate) fn foresee_exit(
 }
 
 /// Returns true if the client or its member has only given up waiting.
-fn is_timeout(error: &ClientError) -> bool {
-    matches!(
-        error,
-        ClientError::DeadlineExceeded
-            | ClientError::Silent
-            | ClientError::Rpc(
-                RpcError::DeadlineExceeded
-                    | RpcError::Timeout
-                    | RpcError::TimeoutDueToLeaderFail
-                    | RpcError::TimeoutDueToConnectionLost
-                    | RpcError::TimeoutWaitAppliedIndex
-                    | RpcError::TimeoutLeaderTransfer
-            )
-    )
+fn has_given_up(error: &ClientError) -> bool {
+    error.is_timeout() || *error == ClientError::Silent
 }

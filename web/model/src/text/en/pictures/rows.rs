@@ -3,18 +3,15 @@
 use crate::{
     present::{
         cluster::tally::{Tally, Topic},
-        pictures::{
-            parts::label,
-            rows::{
-                log::Safety,
-                request::{Answer, ReadResult},
-            },
-        },
+        pictures::{parts::label, rows::log::Safety},
     },
     state::ui::options::Half,
     words,
 };
-use account::steps::rounds::{Decision, Reason};
+use account::{
+    answer::{Answer, ReadResult},
+    steps::rounds::{Decision, Reason},
+};
 use engine::base::{Index, MachineId, Term};
 
 words! {
@@ -183,10 +180,10 @@ impl RowsWords {
     /// Returns an answer in a word or two.
     pub fn answer(&self, answer: &Answer) -> String {
         match answer {
-            Answer::Ok => "OK".into(),
-            Answer::Failure => "FAILURE".into(),
+            Answer::Ok(_) => "OK".into(),
+            Answer::Failure { .. } => "FAILURE".into(),
             Answer::Found { result, .. } => self.found(result),
-            Answer::Failed { is_timeout: true, .. } => self.timed_out.into(),
+            Answer::Failed { error, .. } if error.is_timeout() => self.timed_out.into(),
             Answer::Failed { .. } => self.failed.into(),
         }
     }

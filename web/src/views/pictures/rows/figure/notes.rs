@@ -6,13 +6,14 @@ use crate::views::pictures::{
     parts::{Painter, TallyBox, member::label},
     rows::layout::RowFrames,
 };
+use account::answer::Answer;
 use model::{
     present::{
         cluster::{frame::Role, tally::Topic},
         pictures::rows::{
             Row,
             narration::Remark,
-            request::{Answer, Progress, Request},
+            request::{Progress, Request},
         },
     },
     scene::{
@@ -186,8 +187,8 @@ impl Figure<'_> {
             Progress::Waiting(wait) if request.has_arrived && !is_counting => {
                 (self.painter.reason_to_wait(request, wait, self.rows.script.as_ref()), Hue::You)
             }
-            Progress::Ended(Answer::Failed { is_timeout: false, reason, .. }) => {
-                (Some(reason.clone()), Hue::Alarm)
+            Progress::Ended(answer) if let Some(reason) = answer.reason() => {
+                (Some(reason), Hue::Alarm)
             }
             Progress::Ended(Answer::Found { .. }) => {
                 (request.reads_at.map(|it| self.painter.words.rows.at_revision(it)), Hue::You)

@@ -1,6 +1,7 @@
 //! The clients below a store: each is a figure with the events that it has received, and a bubble.
 
 use super::{FACE, Figure};
+use account::answer::Answer;
 use engine::{
     etcd::{
         mvcc::event::EventKind,
@@ -13,11 +14,7 @@ use model::{
     present::pictures::{
         parts::Label,
         ring::{self, Intent, has_load},
-        rows::{
-            Source,
-            clients::Client,
-            request::{Answer, Progress},
-        },
+        rows::{Source, clients::Client, request::Progress},
     },
     scene::{
         Anchor, Beat, Element, Em, Flight, Hue, Id, Layer, MotionPath, Point, Rect, Ring, Scene,
@@ -169,7 +166,7 @@ impl Figure<'_> {
 
         let intent = ring::of_client_packet(self.rows, packet)?;
         // it comes from no revision, and would only cover the flags
-        if intent == Intent::Answer(Answer::Ok) {
+        if matches!(intent, Intent::Answer(Answer::Ok(_))) {
             return None;
         }
         let read = client.request.as_ref().and_then(|it| it.reads_at);

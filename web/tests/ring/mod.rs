@@ -423,3 +423,16 @@ fn a_leader_that_steps_down_forgets_its_round_for_a_read() {
     lab.run_to_end("run until role n1 follower; run 200ms");
     assert!(!has(&lab, EN.rows.topic(Topic::StillLeader)) && !has(&lab, "read index"));
 }
+
+#[test]
+fn a_lossy_link_between_followers_is_marked_unless_all_links_are_lossy() {
+    use engine::sim::Peer;
+    let is_marked = |lines: &str| {
+        let lab = after(5, lines);
+        assert_eq!(lab.timeline().world().leader(), Some(N1));
+        let (scene, [a, b]) = (ring(&lab), [MachineId(2), MachineId(3)].map(Peer::Member));
+        [Ring::Wire(a, b), Ring::Quality(a, b)].map(|id| scene.find(&id.shared()).is_some())
+    };
+    assert_eq!(is_marked("loss n2 n3 30%"), [true, true]);
+    assert_eq!(is_marked("loss 30%"), [false, false]);
+}

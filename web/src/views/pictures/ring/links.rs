@@ -98,13 +98,21 @@ impl Drawing<'_> {
         }
     }
 
+    /// Returns true if a link is slow, or loses packets while another one between members doesn't.
+    fn is_singled_out(&self, link: &LinkView) -> bool {
+        let is_reliable = |other: &LinkView| {
+            matches!((other.a, other.b), (Peer::Member(_), Peer::Member(_))) && !other.is_lossy
+        };
+        link.is_slow || link.is_lossy && self.frame.links.iter().any(is_reliable)
+    }
+
     /// Writes beside a link that it's slow or lossy, where that covers no other words.
     fn quality(&self, scene: &mut Scene, link: &LinkView, ends: [&Seat; 2]) {
         let Some(word) = link_quality(self.painter.words, link) else { return };
-        // all links lose packets alike, so only those in steady use say it
+        // if all links lose packets, only those in steady use say it
         let leads =
             |seat: &&Seat| self.frame.member(seat.member).is_some_and(|it| it.role == Role::Leader);
-        if !link.is_slow && !ends.iter().any(leads) {
+        if !self.is_singled_out(link) && !ends.iter().any(leads) {
             return;
         }
 
@@ -171,8 +179,10 @@ impl Drawing<'_> {
             Control::Button(text.link_is_cut(&link.a.to_string(), &link.b.to_string()))
         } else if link.held {
             Control::Button(text.link_is_held(&link.a.to_string(), &link.b.to_string()))
-        } else if link.is_slow {
-            Control::Button(text.link_is(&link.a.to_string(), &link.b.to_string(), text.slow_state))
+        } else if self.is_singled_out(link)
+            && let Some(state) = link_quality(self.painter.words, link)
+        {
+            Control::Button(text.link_is(&link.a.to_string(), &link.b.to_string(), state))
         } else {
             Control::Pointer
         }
@@ -194,7 +204,7 @@ impl Drawing<'_> {
             Some((Style::Broken, Hue::Alarm))
         } else if link.held {
             Some((Style::Broken, Hue::Ink))
-        } else if link.is_slow {
+        } else if self.is_singled_out(link) {
             Some((Style::Link, Hue::Alarm))
         } else if let Some(term) = speakers.map(|view| view.term).max() {
             let is_unanswered = views.clone().any(|view| view.role == Role::Crashed);

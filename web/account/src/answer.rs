@@ -1,4 +1,4 @@
-//! What a client was told. This is the only place that sorts responses and errors into kinds.
+//! What a client was told: a response or an error, sorted into its kind.
 
 use crate::survey::last_put;
 use engine::{

@@ -1,15 +1,15 @@
 //! Lays out every section of every lesson as a figure, on a small laptop and on a phone.
 
 use crate::support::tab::{LESSONS, Tab};
+use account::cluster::{self, frame::Role};
 use engine::lab::lesson::{LessonKind, Piece, play};
-use model::{
-    present::{
-        caption::Caption,
-        cluster::{self, frame::Role},
-        figure::FigurePlan,
-        pictures::{highlight::Highlight, parts::Disks, rows::request::Request},
-    },
+use figures::{
+    Picture,
+    read::{disks::Disks, request::Request},
     scene::Theme,
+};
+use model::{
+    present::{caption::Caption, figure::FigurePlan, pictures::highlight::Highlight},
     state::{
         State,
         lesson::{figure::FigureRun, session::Phase},
@@ -21,7 +21,7 @@ use model::{
 use web::views::{
     figure::FigurePainter,
     lesson::article::{caption_text, size},
-    pictures::{inside::closeup, stage::Picture},
+    pictures::inside::closeup,
 };
 
 /// A window, and the heights that `static/styles/article.css` gives a caption there: with no quote, with one, and with several.
@@ -171,8 +171,13 @@ fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
 
         size::fit_stage(state, plan, size::width(WINDOWS[0].width));
         let frame = cluster::frame(state.lab.timeline());
-        let Picture { rows, scene, .. } =
-            Picture::new(Words::EN, Theme::estimated(), state, &frame, &mut Disks::default());
+        let Picture { rows, scene, .. } = web::views::pictures::stage::picture(
+            Words::EN,
+            Theme::estimated(),
+            state,
+            &frame,
+            &mut Disks::default(),
+        );
         let began = state.guide.session().and_then(|it| it.answers.began).expect("its start");
         let before = state.lab.timeline().world_at(began);
         let was_waiting = |request: &Request| {

@@ -1,37 +1,31 @@
 //! The figures `roles` and `members` agree with the engine, and no label covers another or leaves the picture.
 
 use crate::{
+    drawing,
     rows::{after, faults, random_fault_or_line},
     support::{
         random_run::{at_moments_of_recovery, at_moments_of_run, runs},
         words::EN,
     },
 };
+use account::cluster::frame;
 use engine::{
     base::{MachineId, NodeId, Rng},
     etcd::raft::{Role, tracker::quorum::VoteResult},
-    lab::script,
+    lab::{lesson::View, script},
     sim::{Peer, World, timeline::Timeline},
 };
+use figures::{
+    layouts::{members, roles},
+    omitted::{Diagram, Omitted},
+    scene::{Element, ElementKind, Layer, Scene, Shape, Style, Theme},
+    widgets::detail_id,
+};
 use model::{
-    present::{
-        cluster::frame,
-        pictures::{
-            parts::{Diagram, Disks, Omitted},
-            rows::Source,
-        },
-    },
-    scene::{Element, ElementKind, Layer, Rect, Scene, Shape, Style, Theme},
     state::lab::{Lab, newest},
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::pictures::{
-    members,
-    parts::{LayoutHints, detail_id},
-    roles,
-    stage::Picture,
-};
 
 /// A laptop, a tablet, a phone and a slide.
 const WIDTHS: [i32; 4] = [780, 600, 358, 1180];
@@ -44,9 +38,15 @@ fn draw(diagram: Diagram, words: Words, lab: &Lab, width: i32) -> Scene {
     } else {
         members::height(&theme, omitted, width)
     };
-    let hints = LayoutHints::new(theme, Rect::from_size(width, height), timeline.world());
-    let source = Source::new(timeline, &frame);
-    Picture::draw_diagram(diagram, words, &source, &hints, &mut Disks::default(), None).scene
+    let view = if diagram == Diagram::Roles { View::Roles } else { View::Members };
+    drawing::of_timeline(
+        words,
+        timeline,
+        &drawing::figure(view, &[]),
+        (width, height),
+        &drawing::options(words),
+    )
+    .scene
 }
 
 fn part<'a>(scene: &'a Scene, layer: Layer, name: &str, nth: usize) -> Option<&'a Element> {

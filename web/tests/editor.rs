@@ -1,12 +1,13 @@
 //! The editor of a demo: its HTML, and its picture beside those of the files.
 
 use crate::{
+    drawing,
     render::{has, render},
     support::{tab::Tab, words::EN},
 };
+use figures::scene::{Element, Rect, Scene, Theme};
 use model::{
-    present::{cluster::frame, deck, pictures::parts::Disks},
-    scene::{Element, Rect, Scene, Theme},
+    present::deck,
     state::{
         demo::DeckMsg,
         export::{ExportScope, Slideshow},
@@ -16,7 +17,7 @@ use model::{
     text::Words,
 };
 use std::rc::Rc;
-use web::views::{export::Slide, figure::FigurePainter, lesson::editor, pictures::stage::Picture};
+use web::views::{export::Slide, figure::FigurePainter, lesson::editor};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -74,9 +75,7 @@ fn the_editor_and_the_files_draw_the_same_elements() {
         for slide in deck.shown() {
             tab.send(Msg::Deck(DeckMsg::Open(slide)));
             tab.wait(PLAYED_MS);
-            let (frame, disks) = (frame(tab.state.lab.timeline()), &mut Disks::default());
-            let in_editor =
-                Picture::in_room(Words::EN, painter.theme, &tab.state, &frame, disks, room, None);
+            let in_editor = drawing::of_state(Words::EN, &tab.state, room, false);
 
             assert!(show.open_next_step());
             show.finish_step();

@@ -2,8 +2,8 @@
 
 use crate::support::tab::{EXAM, Tab};
 use engine::lab::lesson::LessonKind;
+use figures::scene::{Element, Rect, Theme};
 use model::{
-    scene::{Element, Rect, Theme},
     state::{
         export::{ExportScope, Slideshow},
         lab::clock::pace::reading_ms,

@@ -1,9 +1,9 @@
 //! What an article's figures say about the saved index, the quota, changes of members, and named clients.
 
 use crate::support::{tab::Tab, words::EN};
+use figures::scene::{Axis, Element, ElementKind, Inner, Rect, Scene, Style, Theme};
 use model::{
     present::{figure::FigurePlan, pictures::closeup::pages::PageUse},
-    scene::{Axis, Element, ElementKind, Inner, Rect, Scene, Style, Theme},
     state::msg::{ArticleMsg, LessonMsg, Msg},
     text::Words,
 };

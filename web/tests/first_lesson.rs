@@ -5,11 +5,11 @@ use crate::{
     support::tab::Tab,
 };
 use engine::lab::lesson::{Paragraph, Piece, course::FIRST_LESSON};
-use model::{
-    present::pictures::parts::staging::Link,
+use figures::{
+    read::staging::Link,
     scene::{Element, ElementKind, Inner},
-    state::msg::LessonMsg,
 };
+use model::state::msg::LessonMsg;
 use std::collections::BTreeSet;
 
 /// Words that mean in a picture what they mean anywhere.

@@ -4,40 +4,38 @@ use crate::{
     rows::{faults, random_line},
     support::tab::Tab,
 };
-use account::survey::{foremost, servers};
+use account::{
+    cluster::frame,
+    survey::{foremost, servers},
+};
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::mvcc::Revision,
     lab::script::{self, Command, syntax::print},
 };
+use figures::{
+    Picture,
+    gesture::{Drag, Gesture, Verb, pointed::Subject, subject},
+    options::Selection,
+    read::disks::Disks,
+    scene::{ElementKind, HandleId, Hue, Id, Inner, Point, Theme},
+};
 use model::{
     present::{
-        cluster::frame,
+        compaction::Preview,
         experiment::{self, Experiment},
-        pictures::{
-            handles::{compaction::Preview, subject},
-            parts::Disks,
-        },
     },
-    scene::{Drag, ElementKind, HandleId, Hue, Id, Inner, Point, Theme},
     state::{
-        lab::{
-            Selection,
-            clock::wait::Wait,
-            composer::{Composer, Verb},
-        },
+        lab::{clock::wait::Wait, composer::Composer},
         lesson::session::Phase,
         msg::{GestureMsg, LessonMsg, Msg},
         story::stories::{Plot, StoryId},
-        ui::{Room, level::Level, pointed::Subject},
+        ui::{Room, level::Level},
     },
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::pictures::{
-    menus::actions::{ActionButton, offer},
-    stage::Picture,
-};
+use web::views::pictures::menus::actions::{ActionButton, offer};
 
 impl Tab {
     /// Opens the rows of five members that n3 leads, after these commands.
@@ -62,7 +60,7 @@ impl Tab {
     }
 
     pub fn picture(&self) -> Picture {
-        Picture::new(
+        web::views::pictures::stage::picture(
             Words::EN,
             Theme::estimated(),
             &self.state,
@@ -80,7 +78,9 @@ impl Tab {
 
     /// Taps an element, and returns the last action.
     fn tap(&mut self, id: &Id) -> String {
-        self.hand(self.picture().gestures.handles[id].tap.clone().expect("a button"));
+        self.hand(GestureMsg::Picture(
+            self.picture().gestures.handles[id].tap.clone().expect("a button"),
+        ));
         self.last_action()
     }
 
@@ -211,7 +211,7 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                 Point { x: rng.below(width.into()) as i32, y: rng.below(height.into()) as i32 };
             let dropped = gestures.target(&scene, &Drag { held: Some(id.clone()), from: to, to });
             match dropped.and_then(|target| target.msg).or(handle.tap.clone()) {
-                Some(GestureMsg::Run(commands)) => {
+                Some(Gesture::Run(commands)) => {
                     let last =
                         commands.iter().flat_map(|it| it.actions()).last().expect("an action");
                     tab.hand(GestureMsg::Run(commands));
@@ -222,7 +222,7 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                         tab.terminal().last()
                     );
                 }
-                Some(msg) => tab.hand(msg),
+                Some(gesture) => tab.hand(GestureMsg::Picture(gesture)),
                 None => tab.type_line(&random_line(&mut rng, members)),
             }
             assert!(script::parse(&tab.state.composed()).is_ok(), "{}", tab.state.composed());
@@ -316,7 +316,7 @@ fn the_plug_returns_to_any_member_by_a_drag_and_by_a_key() {
     assert_eq!(tab.state.endpoint(), Some(MachineId(1)));
 
     let Picture { scene, gestures, .. } = tab.picture();
-    let any = GestureMsg::Adjust(Composer::default());
+    let any = Gesture::Plug(None);
     assert!(gestures.handles[&plug].keys.contains(&("ArrowUp", any.clone())));
     let drop = gestures.target(&scene, &Drag { held: Some(plug), from: rest, to: rest });
     assert_eq!(drop.and_then(|target| target.msg), Some(any));

@@ -8,8 +8,8 @@ use crate::{
     },
 };
 use engine::lab::lesson::course::LECTURE;
+use figures::scene::{ElementKind, Scene, Theme};
 use model::{
-    scene::{ElementKind, Scene, Theme},
     state::{
         export::{ExportScope, Slideshow},
         lesson::session::Phase,

@@ -12,6 +12,7 @@ mod article;
 mod challenges;
 mod closeups;
 mod diagrams;
+mod drawing;
 mod editor;
 mod export;
 mod figure_subjects;

@@ -1,11 +1,11 @@
 //! How messages move at Auto speed, in the scenes that the player gets.
 
 use crate::support::tab::Tab;
+use account::Motion;
 use engine::sim::{Event, PacketId};
+use figures::scene::{Element, ElementKind, Ring};
 use model::{
-    scene::{Element, ElementKind, Ring},
     state::{
-        lab::clock::pace::Motion,
         msg::Msg,
         ui::{Room, level::Level},
     },

@@ -62,6 +62,6 @@ fn paper_gives_the_first_colour_to_the_term_that_the_lesson_names() {
         printed(&format!("---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n{head}---\n{step}"))
     };
     let has_second =
-        |html: String| html.split(['"', ' ']).any(|class| class == model::scene::term_class(3));
+        |html: String| html.split(['"', ' ']).any(|class| class == figures::scene::term_class(3));
     assert!(has_second(figure("")) && !has_second(figure("picture first term: 3\n")));
 }

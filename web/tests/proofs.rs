@@ -7,12 +7,15 @@ use crate::{
         words::{EN, N1},
     },
 };
-use account::steps::{Step, StepKind, rounds::Reason};
-use engine::lab::lesson::{Lesson, LessonKind};
+use account::{
+    cluster::frame,
+    steps::{Step, StepKind, rounds::Reason},
+};
 use engine::{
     base::{MachineId, Time},
     lab::{
         lesson::{
+            Lesson, LessonKind,
             course::{FIRST_LESSON, LECTURE},
             play,
         },
@@ -20,21 +23,22 @@ use engine::{
     },
     sim::Peer,
 };
+use figures::{
+    read::disks::Disks,
+    scene::{ElementKind, Scene, Style, Theme},
+};
 use model::{
     explain::rule::Rule,
     present::{
-        cluster::frame,
         pictures::{
             closeup::wal_index::WalIndex,
             lanes::LanesView,
-            parts::Disks,
             programs::{Stream, history::ClientHistory},
         },
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,
     },
-    scene::{ElementKind, Scene, Style, Theme},
     state::{
         State,
         lesson::session::Phase,
@@ -50,7 +54,6 @@ use web::views::{
         lanes,
         programs::ProgramsPicture,
         spotlight::{self, Stage},
-        stage::Picture,
     },
     tools::{Panel, Subject},
 };
@@ -80,7 +83,14 @@ pub fn scene(state: &State) -> Option<Scene> {
     let frame = frame(timeline);
     let mut scene = match state.ui.level {
         Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
-            Picture::new(words, Theme::estimated(), state, &frame, &mut Disks::default()).scene
+            web::views::pictures::stage::picture(
+                words,
+                Theme::estimated(),
+                state,
+                &frame,
+                &mut Disks::default(),
+            )
+            .scene
         }
         Level::Part(part) => {
             let machine = timeline.world().machine(state.member()?)?;
@@ -438,7 +448,7 @@ fn a_dropped_entry_leaves_a_trace() {
 fn a_result_is_drawn_with_its_reason() {
     for (address, label) in [
         ("lesson=05-compacted.4", "version 1"),
-        ("lesson=15-watch.1", &EN.programs.watch_from(2)),
+        ("lesson=15-watch.1", &EN.store.watch_from(2)),
         ("lesson=10-figure-8.2", EN.rows.reason(Reason::LongerButLower)),
         ("lesson=11-one-bit.2", EN.closeup.unread),
         ("lesson=11-one-bit.3", EN.stage.fatal_error),

@@ -5,12 +5,10 @@ use crate::support::{
     tab::Tab,
 };
 use account::steps::{Rank, StepKind, Zoom};
-use model::{
-    scene::{Axis, ElementKind, Id, Rect, Ring, Scene},
-    state::{
-        msg::Msg,
-        ui::{Room, level::Level},
-    },
+use figures::scene::{Axis, ElementKind, Id, Rect, Ring, Scene};
+use model::state::{
+    msg::Msg,
+    ui::{Room, level::Level},
 };
 use std::collections::BTreeMap;
 

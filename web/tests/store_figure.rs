@@ -1,9 +1,9 @@
 //! The store as a lesson's whole picture: what it draws of watchers, compactions and leases.
 
 use crate::support::{tab::Tab, words::EN};
+use figures::scene::{Axis, Element, ElementKind, Scene, StorePart, Theme};
 use model::{
     present::figure::FigurePlan,
-    scene::{Axis, Element, ElementKind, Scene, StorePart, Theme},
     state::msg::{ArticleMsg, LessonMsg, Msg},
     text::Words,
 };

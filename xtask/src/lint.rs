@@ -9,7 +9,7 @@ use anyhow::Result;
 use std::process::Command;
 
 /// The packages that are compiled for WebAssembly.
-const WASM_PACKAGES: [&str; 6] = ["engine", "account", "model", "web", "shell", "bench"];
+const WASM_PACKAGES: [&str; 7] = ["engine", "account", "figures", "model", "web", "shell", "bench"];
 
 /// Installs the tools of all linters, and runs those that take seconds.
 pub fn quick() -> Result<()> {

@@ -10,9 +10,24 @@
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
 
 pub mod answer;
+pub mod cluster;
 pub mod decisions;
 mod part;
+mod playhead;
 pub mod steps;
 pub mod survey;
 
+use cluster::frame::Frame;
+use engine::sim::timeline::Timeline;
 pub use part::Part;
+pub use playhead::{Motion, Playhead};
+
+/// A run, as far as it has come.
+#[derive(Clone, Copy)]
+pub struct Account<'a> {
+    pub timeline: &'a Timeline,
+    /// The cluster at the timeline's cursor.
+    pub frame: &'a Frame,
+    /// `None` for a run that isn't divided into steps.
+    pub playhead: Option<Playhead<'a>>,
+}

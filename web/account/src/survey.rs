@@ -2,7 +2,7 @@
 //! mean is defined here, for the whole page.
 
 use engine::{
-    base::{Index, MachineId, NodeId, Time},
+    base::{Bytes, Index, MachineId, NodeId, Time},
     etcd::{
         etcdctl::watching::One,
         lease::LeaseId,
@@ -243,3 +243,41 @@ pub fn largest_database(world: &World) -> u64 {
 }
 
 const TOO_LARGE_TO_REPEAT: u64 = 4 << 20;
+
+/// Returns a leader that can commit.
+pub fn leader(world: &World) -> Option<&Machine> {
+    world.running_clusters().into_iter().find_map(|cluster| {
+        let leaders = cluster.into_iter().filter_map(|id| {
+            let server = world.machine(id)?.server.as_ref()?;
+            server.is_leader().then_some((server.term(), id))
+        });
+        let (_, newest) = leaders.max()?;
+        world.machine(newest).filter(|machine| reaches_majority(world, machine))
+    })
+}
+
+/// Returns true for the requests that a member's map can show from start to end.
+pub fn has_story(request: &Request) -> bool {
+    use Request::{Compact, DeleteRange, LeaseGrant, LeaseRevoke, Put, Range, Txn};
+    matches!(
+        request,
+        Put(_) | Range(_) | DeleteRange(_) | Txn(_) | Compact(_) | LeaseGrant(_) | LeaseRevoke(_)
+    )
+}
+
+/// Returns the key of a request that is about a single one.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other request may be about any key")]
+pub fn key_of(request: &Request) -> Option<Bytes> {
+    match request {
+        Request::Put(put) => Some(put.key.clone()),
+        Request::Range(range) if range.range_end.is_empty() => Some(range.key.clone()),
+        Request::DeleteRange(del) if del.range_end.is_empty() => Some(del.key.clone()),
+        Request::Txn(txn)
+            if let [only] = &txn.compare[..]
+                && only.range_end.is_empty() =>
+        {
+            Some(only.key.clone())
+        }
+        _ => None,
+    }
+}

@@ -2,5 +2,5 @@
 //! (see `web/model/src/text/translation.rs`).
 
 fn main() {
-    print!("{}", model::text::translation::template());
+    print!("{}", model::text::template());
 }

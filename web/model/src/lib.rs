@@ -11,7 +11,6 @@
 
 pub mod explain;
 pub mod present;
-pub mod scene;
 pub mod state;
 pub mod text;
 

@@ -13,7 +13,14 @@ use std::{collections::BTreeSet, fs, path::Path};
 #[test]
 fn every_phrase_has_a_translation_with_the_same_gaps() {
     let mut phrases = BTreeSet::new();
-    for folder in ["engine/src", "web/src", "web/account/src", "web/model/src", "web/shell/src"] {
+    for folder in [
+        "engine/src",
+        "web/src",
+        "web/account/src",
+        "web/figures/src",
+        "web/model/src",
+        "web/shell/src",
+    ] {
         collect_phrases(&crate::support::root().join(folder), &mut phrases);
     }
     // the phrases that stand in tables

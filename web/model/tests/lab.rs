@@ -1,18 +1,18 @@
 //! The output of the lab doesn't depend on the speed of time.
 
-use account::steps::{Step, StepKind};
+use account::{
+    cluster,
+    steps::{Step, StepKind},
+};
 use engine::{
     base::Time,
     lab::script::{Command, hint::Hint},
     sim::Scenario,
 };
-use model::{
-    present::cluster,
-    state::lab::{
-        Lab,
-        clock::playback::{PauseWhen, SPEEDS},
-        terminal::scrollback::{FIRST, LineKind},
-    },
+use model::state::lab::{
+    Lab,
+    clock::playback::{PauseWhen, SPEEDS},
+    terminal::scrollback::{FIRST, LineKind},
 };
 
 /// Returns the output of a line while time plays at this speed. The room's clock advances frame by frame.

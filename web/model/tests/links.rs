@@ -68,9 +68,9 @@ fn kept_runs_of_earlier_releases_end_with_the_same_state() {
 
 /// Returns each member's ID, whether it's running, and whether it's a learner.
 fn members_of(timeline: &Timeline) -> Vec<String> {
-    let frame = model::present::cluster::frame(timeline);
-    let member = |view: &model::present::cluster::frame::MemberView| {
-        let runs = view.role != model::present::cluster::frame::Role::Crashed;
+    let frame = account::cluster::frame(timeline);
+    let member = |view: &account::cluster::frame::MemberView| {
+        let runs = view.role != account::cluster::frame::Role::Crashed;
         format!("{} {runs} {}", view.id.0, view.learner)
     };
     frame.members.iter().map(member).collect()

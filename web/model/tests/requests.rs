@@ -171,6 +171,6 @@ fn each_renewal_keeps_its_answer_when_the_stream_breaks() {
 
 #[test]
 fn short_times_have_decimals() {
-    let shown = [0, 84, 1_450, 12_900].map(|us| model::text::latency(Time(us)));
+    let shown = [0, 84, 1_450, 12_900].map(|us| figures::text::latency(Time(us)));
     assert_eq!(shown, ["0 ms", "0.08 ms", "1.4 ms", "12 ms"]);
 }

@@ -5,17 +5,20 @@ use crate::{
     browser::{device, dom, loaded},
     views::page::{self, view::View},
 };
-use account::steps::Step;
+use account::{
+    cluster::{self, frame::Frame},
+    steps::Step,
+};
 use engine::{base::Time, sim::MomentId};
+use figures::options::Selection;
 use model::{
     present::{
         branches::{BranchesView, TwinView},
-        cluster::{self, frame::Frame},
         headline::{self, Claim, HeadlineCache},
     },
     state::{
         State,
-        lab::{Selection, terminal::scrollback::Scrollback},
+        lab::terminal::scrollback::Scrollback,
         ui::{Dialog, Why, level::Level},
     },
     text::Words,

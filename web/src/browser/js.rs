@@ -4,14 +4,12 @@
 //! Calls return their result immediately, while a message to the page would have to wait for its turn. So `run` and `seek` change
 //! the lab directly, and the message that follows only makes the page redraw.
 
-use engine::base::Name;
-use model::{
-    present::cluster::{
-        self,
-        frame::{Role, Standing},
-    },
-    state::{State, address::link::share_text, lab::Lab, msg::Msg},
+use account::cluster::{
+    self,
+    frame::{Role, Standing},
 };
+use engine::base::Name;
+use model::state::{State, address::link::share_text, lab::Lab, msg::Msg};
 use serde::Serialize;
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsValue, prelude::Closure};

@@ -3,10 +3,10 @@
 
 use super::{dom, focus, intercept};
 use engine::etcd::etcdctl::parse::value::node;
+use figures::options::Selection;
 use gloo_events::{EventListener, EventListenerOptions};
 use model::state::{
     State,
-    lab::Selection,
     learn::LearnMsg,
     msg::{ArticleMsg, LessonMsg, Msg},
     ui::{Dialog, level::Level},

@@ -1,7 +1,7 @@
 //! The width of a text in the visitor's own typeface.
 
 use super::dom;
-use model::scene::{Font, TYPE_SIZE, Theme};
+use figures::scene::{Font, TYPE_SIZE, Theme};
 use std::{cell::RefCell, collections::BTreeMap};
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};

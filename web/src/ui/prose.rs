@@ -1,6 +1,6 @@
 //! Commands and names within sentences.
 
-use model::present::bidi::leftward_spans;
+use figures::text::bidi::leftward_spans;
 use yew::prelude::*;
 
 /// Shows the parts of a sentence between backticks as code. `plain` shows the rest.

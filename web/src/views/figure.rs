@@ -1,16 +1,21 @@
 //! The picture of any level without its controls, in any size: for paper, a slide or a GIF.
 
-use crate::views::pictures::{inside::closeup, lanes, programs::ProgramsPicture, stage::Picture};
-use account::Part;
+use crate::views::pictures::{
+    inside::closeup, lanes, programs::ProgramsPicture, stage::picture_with,
+};
+use account::{Part, cluster};
+use figures::{
+    options::Options,
+    read::disks::Disks,
+    scene::{Scene, Theme},
+};
 use model::{
     present::{
-        cluster,
         pictures::{
-            closeup::wal_index::WalIndex, lanes::LanesView, parts::Disks,
-            programs::history::ClientHistory,
+            closeup::wal_index::WalIndex, lanes::LanesView, programs::history::ClientHistory,
         },
+        stage,
     },
-    scene::{Scene, Theme},
     state::{
         State,
         ui::{Room, level::Level},
@@ -60,7 +65,16 @@ impl FigurePainter {
     pub fn members(&mut self, state: &State, (width, height): (i32, i32)) -> Scene {
         let (frame, room) =
             (cluster::frame(state.lab.timeline()), Room::new(width as u32, height as u32));
-        Picture::in_room(self.words, self.theme, state, &frame, &mut self.disks, room, None).scene
+        let options = stage::options(self.words, self.theme, state, &stage::figure(state), room);
+        picture_with(
+            self.words,
+            state,
+            &frame,
+            room,
+            &Options { handles: None, ..options },
+            &mut self.disks,
+        )
+        .scene
     }
 
     pub fn close_up(

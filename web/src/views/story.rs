@@ -3,7 +3,7 @@
 use crate::{
     ui::{prose, send},
     views::{
-        pictures::{modules, parts::member::why_down},
+        pictures::{content::why_down, modules},
         tools,
     },
 };
@@ -18,9 +18,10 @@ use engine::{
         script::syntax::print,
     },
 };
+use figures::read::staging::staging;
 use model::{
     explain::{self, rule::Rule},
-    present::{pictures::parts::staging::staging, tools::why::named_decision},
+    present::tools::why::named_decision,
     state::{
         State,
         lab::Lab,

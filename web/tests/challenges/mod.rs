@@ -14,8 +14,9 @@ use engine::{
     },
     sim::timeline::Timeline,
 };
+use figures::scene::Element;
 use ideas::Idea;
-use model::{scene::Element, state::lesson::session::Phase};
+use model::state::lesson::session::Phase;
 
 const SEQUENCES: u64 = 2000;
 const SEQUENCES_IN_SAMPLE: u64 = 12;

@@ -1,20 +1,17 @@
 //! The moves that the page offers for a cluster, as lines of commands.
 
-use account::survey::foremost;
+use account::{
+    cluster::{frame, frame::Frame, sides},
+    survey::foremost,
+};
 use engine::{
     base::MachineId,
     etcd::server::EtcdServer,
     sim::{Peer, timeline::Timeline},
 };
+use figures::{gesture::Verb, options::Selection};
 use model::{
-    present::{
-        cluster::{frame, frame::Frame},
-        pictures::handles::sides,
-    },
-    state::lab::{
-        Selection,
-        composer::{Composer, LeaseRequest, Verb},
-    },
+    state::lab::composer::{Composer, LeaseRequest},
     text::Words,
 };
 use web::views::pictures::menus::actions::offer;

@@ -16,15 +16,10 @@ use engine::{
     lab::script::commands::dump::dump,
     sim::{Machine, Scenario, What, timeline::Timeline},
 };
+use figures::{options::Choice, read::entry::label};
 use model::{
-    present::pictures::{
-        closeup::{focus::Focus, wal_index::WalIndex},
-        parts::label,
-    },
-    state::{
-        lab::{Lab, terminal::scrollback::FIRST},
-        ui::options::Choice,
-    },
+    present::pictures::closeup::{focus::Focus, wal_index::WalIndex},
+    state::lab::{Lab, terminal::scrollback::FIRST},
 };
 use std::collections::BTreeSet;
 
@@ -119,7 +114,7 @@ fn last_commit(timeline: &Timeline, machine: &Machine) -> Option<u64> {
 
 /// Returns true if a short name can stand for these bytes: it's their size, or has only their words.
 pub fn names(name: &str, bytes: &[u8]) -> bool {
-    let whole = model::present::entry::text(bytes, 4096);
+    let whole = figures::read::entry::content::text(bytes, 4096);
     let is_cut = name.contains('…') || whole.len() > 12;
     name == whole
         || name == label::value(bytes)
@@ -155,7 +150,7 @@ fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str) -> bool {
 }
 
 fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
-    let (disk, size) = (&machine.disk, model::text::size);
+    let (disk, size) = (&machine.disk, figures::text::size);
     if let Some(gaps) = gaps(answer, EN.closeup.damaged) {
         let path = disk.paths(engine::etcd::wal::DIR).filter(|it| it.ends_with(".wal")).last();
         let records =

@@ -21,21 +21,24 @@ use engine::{
     lab::script::commands::dump::dump,
     sim::{Scenario, timeline::Timeline},
 };
+use figures::{
+    options::Choice,
+    read::inside::watchers::Group,
+    scene::{Hue, Shape, Style, Theme},
+};
 use model::{
     present::pictures::closeup::{
         focus::Focus,
         pages::{CrashState, Database, MetaState},
         wal::{FieldValue, RecordKind, Segment, SegmentView},
         wal_index::WalIndex,
-        watch::Group,
     },
-    scene::{Hue, Shape, Style, Theme},
-    state::{lab::Lab, ui::options::Choice},
+    state::lab::Lab,
     text::Words,
 };
 use web::views::pictures::{
+    details::Detail,
     inside::closeup::{CloseUp, LEAST, Source},
-    parts::details::Detail,
 };
 
 /// The least room, a phone, a slide, a low window and a laptop.

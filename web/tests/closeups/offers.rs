@@ -9,6 +9,7 @@ use crate::{
     },
 };
 use account::Part;
+use figures::{gesture::Verb, options::Choice};
 use model::{
     present::{
         pictures::closeup::{
@@ -21,9 +22,9 @@ use model::{
         prepared::Label,
     },
     state::{
-        lab::composer::{Composer, LeaseRequest, Verb, unused_lease},
+        lab::composer::{Composer, LeaseRequest, unused_lease},
         msg::{GestureMsg, Msg},
-        ui::{level::Level, options::Choice},
+        ui::level::Level,
     },
 };
 use web::views::pictures::inside::closeup::CloseUp;

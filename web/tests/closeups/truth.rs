@@ -22,13 +22,12 @@ use engine::{
     },
     sim::{Action, Machine, Scenario, World, timeline::Timeline},
 };
-use model::{
-    present::pictures::{
-        closeup::{lease_chart::LeaseChart, pages::PageUse},
-        inside::watchers::is_watched,
-        parts::Label,
-    },
+use figures::{
+    read::{entry::label::Label, inside::watchers::is_watched},
     scene::{Element, ElementKind, Inner, Shape, Style},
+};
+use model::{
+    present::pictures::closeup::{lease_chart::LeaseChart, pages::PageUse},
     state::lab::Lab,
 };
 use std::collections::BTreeMap;

@@ -10,10 +10,11 @@ use crate::{
 };
 use account::Part;
 use engine::base::{MachineId, Rng};
+use figures::gesture::Verb;
 use model::{
     present::pictures::closeup::offers::OfferKind,
     state::{
-        lab::composer::{Composer, Condition, Verb},
+        lab::composer::{Composer, Condition},
         msg::Msg,
         ui::level::Level,
     },

@@ -2,22 +2,23 @@
 
 use super::true_claim;
 use crate::support::root;
+use account::cluster::frame;
 use engine::{
     base::{MachineId, Time},
     etcd::server::Request,
     lab::script::TERMINAL,
     sim::{Action, ClientError, Peer, timeline::Timeline},
 };
+use figures::{gesture::Verb, options::Selection};
 use model::{
     present::{
-        cluster::frame,
         headline::{Claim, Report},
         suggest,
     },
     state::{
         lab::{
-            Lab, Selection,
-            composer::{Composer, Verb, unused_lease},
+            Lab,
+            composer::{Composer, unused_lease},
             newest,
             terminal::scrollback::FIRST,
         },

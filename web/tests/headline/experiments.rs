@@ -5,24 +5,21 @@ use crate::support::{
     tab::Tab,
     words::{EN, fill_gap, has_phrase},
 };
-use account::{steps::StepKind, survey::servers};
+use account::{cluster::frame, steps::StepKind, survey::servers};
 use engine::{
     base::MachineId,
     etcd::{raft::Role, server::EtcdServer},
     lab::script::Command,
     sim::{Action, Peer, World},
 };
-use model::{
-    present::{
-        cluster::frame,
-        headline::{change::ChangeKind, request::Asked},
-    },
+use figures::{
+    gesture::Verb,
     scene::{ElementKind, Inner, Scene, Style},
+};
+use model::{
+    present::headline::{change::ChangeKind, request::Asked},
     state::{
-        lab::{
-            composer::{Composer, Verb},
-            experiment::Shortcut,
-        },
+        lab::{composer::Composer, experiment::Shortcut},
         msg::{GestureMsg, Msg},
         ui::{Room, level::Level},
     },

@@ -7,11 +7,9 @@ mod experiments;
 mod oracle;
 mod queues;
 
+use account::cluster::frame;
 use model::{
-    present::{
-        cluster::frame,
-        headline::{Claim, claim},
-    },
+    present::headline::{Claim, claim},
     state::lab::Lab,
     text::Words,
 };

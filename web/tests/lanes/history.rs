@@ -2,7 +2,8 @@
 
 use super::{DESKTOP, PHONE, after, assert_legible, texts};
 use crate::support::words::EN;
-use model::{present::tools::history::HistoryCache, scene::Theme, text::Words};
+use figures::scene::Theme;
+use model::{present::tools::history::HistoryCache, text::Words};
 use web::views::pictures::lanes::history;
 
 #[test]

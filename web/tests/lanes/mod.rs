@@ -8,26 +8,22 @@ use crate::support::{
     tab::Tab,
     words::{EN, has_phrase},
 };
-use account::steps::StepKind;
+use account::{cluster::frame, steps::StepKind};
 use engine::{
     base::{MachineId, Time},
     lab::insight::spans::MemberState,
     sim::{Loss, Peer},
 };
-use model::{
-    present::{
-        cluster::frame,
-        pictures::{
-            lanes::{
-                Activity, LanesView, Wait,
-                episode::EpisodeKind,
-                message::{End, Gist},
-            },
-            ring::Phrase,
-            rows::narration::Remark,
-        },
-    },
+use figures::{
+    read::{intent::Phrase, narration::Remark},
     scene::{Element, Rect, Scene, Theme},
+};
+use model::{
+    present::pictures::lanes::{
+        Activity, LanesView, Wait,
+        episode::EpisodeKind,
+        message::{End, Gist},
+    },
     state::{
         lab::composer::unused_lease,
         msg::Msg,

@@ -8,15 +8,15 @@ use engine::{
     lab::script::TERMINAL,
     sim::{Body, Event, Packet, PacketId, Peer, timeline::Timeline},
 };
-use model::{
-    present::pictures::{
-        lanes::{
-            LanesView,
-            message::{Emphasis, Gist},
-        },
-        ring::Phrase,
-    },
+use figures::{
+    read::intent::Phrase,
     scene::{ElementKind, Point, Scene, Shape, Theme},
+};
+use model::{
+    present::pictures::lanes::{
+        LanesView,
+        message::{Emphasis, Gist},
+    },
     state::ui::lanes::{LanesState, Scope},
     text::Words,
 };

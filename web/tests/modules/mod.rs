@@ -3,9 +3,9 @@
 mod random;
 
 use crate::{rows::faults, support::tab::Tab};
+use figures::scene::{Element, ElementKind, Hue, Scene, Style, Theme};
 use model::{
     present::{figure::FigurePlan, pictures::modules::Module},
-    scene::{Element, ElementKind, Hue, Scene, Style, Theme},
     state::{
         State,
         msg::{ArticleMsg, LessonMsg, Msg},

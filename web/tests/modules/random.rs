@@ -4,7 +4,11 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "it follows one request, and ignores the rest")]
 
 use super::{APPLIERS, MODULES, chips, lit};
-use crate::rows::{faults, random_fault_or_line};
+use crate::{
+    drawing,
+    rows::{faults, random_fault_or_line},
+};
+use account::survey::has_story;
 use engine::{
     base::{Index, MachineId, Rng},
     etcd::{
@@ -19,38 +23,40 @@ use engine::{
     },
     lab::{
         insight::story::{Kind, Story},
+        lesson::View,
         script::{Command, syntax::parse::parse_for_any},
     },
     sim::{Event, MomentId, PacketKind, Peer, What, timeline::Timeline},
 };
+use figures::{
+    options::{Opened, Options},
+    scene::{Hue, Scene, Theme},
+};
 use model::{
-    present::{
-        cluster,
-        pictures::{
-            modules::{Leg, Module},
-            parts::{Diagram, Disks},
-            rows::{Opened, Source},
-        },
-    },
-    scene::{Hue, Rect, Scene, Theme},
-    state::{lab::Lab, story::cursor::has_story},
+    present::pictures::modules::{Leg, Module},
+    state::lab::Lab,
     text::Words,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use web::views::pictures::{modules, parts::LayoutHints, stage::Picture};
+use web::views::pictures::modules;
 
 /// An article on a laptop, on a tablet and on two phones, and a slide.
 const WIDTHS: [i32; 6] = [780, 700, 600, 358, 328, 1100];
 
 fn draw(words: Words, timeline: &Timeline, story: &Story, done: usize, width: i32) -> Scene {
-    let (frame, theme) = (cluster::frame(timeline), Theme::estimated());
+    let theme = Theme::estimated();
     let opened = Opened { member: story.member, story: Some((story, done)), prefers_cards: false };
-    let source =
-        Source { opened: Some(opened), followed: Some(story.id), ..Source::new(timeline, &frame) };
+    let options =
+        Options { opened: Some(opened), followed: Some(story.id), ..drawing::options(words) };
     let height = if width > 780 { 560 } else { modules::height(&theme, width) };
-    let hints = LayoutHints::new(theme, Rect::from_size(width, height), timeline.world());
-    let disks = &mut Disks::default();
-    Picture::draw_diagram(Diagram::Modules, words, &source, &hints, disks, None).scene
+    drawing::of_timeline(
+        words,
+        timeline,
+        &drawing::figure(View::Modules, &[]),
+        (width, height),
+        &options,
+    )
+    .scene
 }
 
 /// What a member's own decisions say of one request.

@@ -8,6 +8,7 @@ use crate::{
         words::{EN, has_phrase},
     },
 };
+use account::cluster::{self, frame};
 use engine::{
     base::{MachineId, Rng, Time},
     etcd::server::{AlarmType, Quota},
@@ -25,7 +26,6 @@ use engine::{
 };
 use model::{
     present::{
-        cluster::{self, frame},
         headline::{Headline, claim},
         tools::inspect::Read,
     },

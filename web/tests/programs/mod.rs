@@ -8,6 +8,9 @@ use crate::support::{
 };
 use account::survey::{new_client, servers};
 use engine::base::Time;
+use figures::scene::{
+    Element, ElementKind, Layer, Rect, Scene, Shape, StorePart, TYPE_SIZE, Theme,
+};
 use model::{
     present::pictures::programs::{
         Card, ProgramView, ProgramsView,
@@ -16,7 +19,6 @@ use model::{
         history::ClientHistory,
         traffic::TrafficKind,
     },
-    scene::{Element, ElementKind, Layer, Rect, Scene, Shape, StorePart, TYPE_SIZE, Theme},
     state::{State, msg::LessonMsg},
     text::Words,
 };
@@ -296,11 +298,11 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
 #[test]
 fn a_watch_is_labelled_with_the_revision_at_which_it_begins() {
     let mut tab = after("put a 1; put a 2; c2: watch a; c3: watch b --rev=2; run 300ms");
-    assert_shows(&tab, LAPTOP, &[&EN.programs.watch_from(4), &EN.programs.watch_from(2)]);
+    assert_shows(&tab, LAPTOP, &[&EN.store.watch_from(4), &EN.store.watch_from(2)]);
 
     // an event only moves the revision at which its client would resume
     tab.script("put a 3; run 1s; put c 1; run 1s");
-    assert_shows(&tab, LAPTOP, &[&EN.programs.watch_from(4), &EN.programs.watch_from(2)]);
+    assert_shows(&tab, LAPTOP, &[&EN.store.watch_from(4), &EN.store.watch_from(2)]);
 }
 
 #[test]

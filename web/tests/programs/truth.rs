@@ -12,16 +12,16 @@ use engine::{
     lab::insight::programs,
     sim::World,
 };
-use model::{
-    present::pictures::{
-        programs::{
-            ProgramView,
-            history::ClientHistory,
-            store::{Etcd, KeyView},
-        },
-        rows::store::History,
-    },
+use figures::{
+    read::store::History,
     scene::{Hue, Style, Theme},
+};
+use model::{
+    present::pictures::programs::{
+        ProgramView,
+        history::ClientHistory,
+        store::{Etcd, KeyView},
+    },
     text::Words,
 };
 use std::collections::BTreeMap;

@@ -1,7 +1,8 @@
 //! Components as HTML and as pages to look at.
 
+use account::cluster::frame::Role;
 use model::{
-    present::{cluster::frame::Role, tools::inspect::Header},
+    present::tools::inspect::Header,
     state::ui::{level::Tab, options::Options},
     text::Words,
 };

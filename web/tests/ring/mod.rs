@@ -4,23 +4,22 @@ mod random;
 mod store;
 
 use crate::{
+    drawing,
     rows::{after, count, shows, texts},
     support::words::EN,
 };
-use engine::{base::MachineId, sim::timeline::Timeline};
-use model::{
-    present::{
-        cluster::{frame, tally::Topic},
-        pictures::{handles::reply::replies, parts::Disks, ring::Phrase, rows::Source},
-    },
+use account::cluster::tally::Topic;
+use engine::{base::MachineId, lab::lesson::View, sim::timeline::Timeline};
+use figures::{
+    Picture,
+    options::{Choice, Options},
+    read::{intent::Phrase, reply::replies},
     scene::{
-        Axis, Clock, Element, ElementKind, Gauge, Hue, Inner, Pace, Point, Pose, Rect, Ring, Scene,
-        Shape, Style, Theme, Transition,
+        Axis, Clock, Element, ElementKind, Gauge, Hue, Inner, Pace, Point, Pose, Ring, Scene,
+        Shape, Style, Transition,
     },
-    state::{lab::Lab, ui::options::Choice},
-    text::Words,
 };
-use web::views::pictures::{parts::LayoutHints, ring::RingOptions, stage::Picture};
+use model::{state::lab::Lab, text::Words};
 
 const LAPTOP: (i32, i32) = (994, 558);
 const N1: MachineId = MachineId(1);
@@ -42,18 +41,13 @@ fn picture_with(
     prompt: Option<Point>,
     choice: &Choice,
 ) -> Picture {
-    let hints = LayoutHints {
-        prompt,
-        ..LayoutHints::new(Theme::estimated(), Rect::from_size(width, height), timeline.world())
-    };
-    let frame = frame(timeline);
-    Picture::draw_ring(
+    let options = Options { prompt, choice: choice.clone(), ..drawing::options(words) };
+    drawing::of_timeline(
         words,
-        &Source { choice, ..Source::new(timeline, &frame) },
-        &hints,
-        RingOptions::default(),
-        &mut Disks::default(),
-        None,
+        timeline,
+        &drawing::figure(View::Ring, &[]),
+        (width, height),
+        &options,
     )
 }
 

@@ -10,14 +10,16 @@ use engine::{
     etcd::raft::{Message, MessageType},
     sim::{Body, PacketId, Peer, Scenario, World, timeline::Timeline},
 };
+use figures::{
+    Picture,
+    read::{Rows, entry::label::PETS, intent::Phrase},
+    scene::{Element, ElementKind, Inner, PointF, Rect, Ring, Scene, StorePart},
+};
 use model::{
-    present::pictures::{ring::Phrase, rows::Rows},
-    scene::{Element, ElementKind, Inner, PETS, PointF, Rect, Ring, Scene, StorePart},
     state::lab::{Lab, newest},
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::pictures::stage::Picture;
 
 /// A laptop, a slide, beside a lesson, a tablet, above the terminal, a comparison, a phone, and a small frame.
 const ROOMS: [(i32, i32); 8] =

@@ -13,19 +13,16 @@ use engine::{
     },
     sim::{Body, Peer, Scenario, World, timeline::Timeline},
 };
-use model::{
-    present::pictures::{
-        closeup::watch::Group,
-        inside::watchers::{Cursor, is_watched},
-    },
+use figures::{
+    options::Choice,
+    read::inside::watchers::{Cursor, Group, is_watched},
     scene::{
         Axis, Element, ElementKind, HandleId, Hue, Point, Ring, Scene, Shape, StorePart, Style,
         TYPE_SIZE,
     },
-    state::{
-        lab::{Lab, newest},
-        ui::options::Choice,
-    },
+};
+use model::{
+    state::lab::{Lab, newest},
     text::Words,
 };
 use std::collections::BTreeMap;

@@ -1,21 +1,25 @@
 //! A figure draws what its lesson lists, and nothing that its lesson leaves out.
 
 use super::{after, faults, random_fault_or_line, shows, texts};
+use crate::drawing;
+use account::cluster::{frame, frame::Role};
 use engine::{
     base::{MachineId, Rng},
-    lab::lesson::read::read,
+    lab::lesson::{Figure, View, read::read},
     sim::{MomentId, timeline::Timeline},
 };
-use model::{
-    present::{
-        cluster::{frame, frame::Role},
-        pictures::{
-            parts::{Disks, Omitted},
-            ring::refusals,
-            rows::{Opened, Source},
-        },
+use figures::{
+    layouts::{
+        ring::triangle_height,
+        rows::{figure::machine_height, figure_height},
     },
-    scene::{ElementKind, Hue, Inner, Rect, Ring, Scene, Style, Theme},
+    omitted::Omitted,
+    options::{Opened, Options, Section},
+    read::intent::refusals,
+    scene::{ElementKind, Hue, Inner, Ring, Scene, Style, Theme},
+};
+use model::{
+    present::stage::figure_of_step,
     state::{
         lab::{Lab, newest},
         lesson::session::LessonSession,
@@ -23,59 +27,38 @@ use model::{
     text::Words,
 };
 use std::{collections::BTreeSet, rc::Rc};
-use web::views::pictures::{
-    parts::LayoutHints,
-    ring::{RingOptions, triangle_height},
-    rows::{figure::machine_height, figure_height},
-    stage::Picture,
-};
 
 const WIDTHS: [i32; 2] = [780, 358];
 const N1: MachineId = MachineId(1);
 const ELECTION: &str = "picture without: store | indexes | revisions | housekeeping";
 const MACHINE: &str = "picture without: terms | indexes | revisions | requests | log | watchers | leases | batch | housekeeping";
 
-#[derive(Clone, Copy, Debug)]
-enum View {
-    Rows,
-    Ring,
-    Inside,
-}
-
-/// Returns what a step with these lines leaves out, in a lesson whose first term is 4.
-fn omitted(lines: &str) -> Omitted {
-    let head = "title: T\ntopic: t\nminutes: 1\ncluster: 3\nlearned: L.\npicture first term: 4";
+/// Returns the figure of a step with these lines.
+fn figure(lines: &str) -> Figure {
+    let head = "title: T\ntopic: t\nminutes: 1\ncluster: 3\nlearned: L.";
     let text = format!("---\n{head}\n---\n\n## S\n\nText.\n\nlab: run 1s\n{lines}\n");
     let lesson = read("cast", &text).expect("a lesson");
-    Omitted::of_picture(&LessonSession::new(Rc::new(lesson), 0, false), false)
+    figure_of_step(&LessonSession::new(Rc::new(lesson), 0, false), false)
 }
 
-fn draw(view: View, lab: &Lab, start: MomentId, omitted: Omitted, width: i32) -> Scene {
-    let (timeline, theme) = (lab.timeline(), Theme::estimated());
-    let frame = frame(timeline);
+/// Draws a figure in a lesson whose first term is 4.
+fn draw(view: View, lab: &Lab, start: MomentId, figure: Figure, width: i32) -> Scene {
+    let (figure, theme) = (Figure { view, ..figure }, Theme::estimated());
+    let (omitted, members) = (Omitted::new(&figure, None), frame(lab.timeline()).members.len());
     let height = match view {
-        View::Rows => {
-            figure_height(&theme, omitted.shown_members(frame.members.len()), omitted, width)
-        }
+        View::Rows => figure_height(&theme, omitted.shown_members(members), omitted, width),
         View::Ring => triangle_height(&theme, width),
-        View::Inside => machine_height(&theme, omitted, width),
+        _ => machine_height(&theme, omitted, width),
     };
     let opened = Opened { member: N1, story: None, prefers_cards: false };
-    let source = Source {
-        lab: Some(lab),
-        omitted,
-        section_start: Some(start),
-        opened: matches!(view, View::Inside).then_some(opened),
-        ..Source::new(timeline, &frame)
+    let options = Options {
+        section: Section { start: Some(start), first_term: Some(4), ..Section::default() },
+        opened: (view == View::Inside).then_some(opened),
+        is_figure: true,
+        is_guided: true,
+        ..drawing::options(Words::EN)
     };
-    let hints = LayoutHints::new(theme, Rect::from_size(width, height), timeline.world());
-    let hints = LayoutHints { is_figure: true, is_guided: true, omitted, ..hints };
-    let disks = &mut Disks::default();
-    if let View::Ring = view {
-        Picture::draw_ring(Words::EN, &source, &hints, RingOptions::default(), disks, None).scene
-    } else {
-        Picture::draw(Words::EN, &source, &hints, disks, None).scene
-    }
+    drawing::of_lab(Words::EN, lab, &figure, (width, height), &options).scene
 }
 
 fn entries(scene: &Scene, member: MachineId) -> Vec<&str> {
@@ -87,20 +70,20 @@ fn entries(scene: &Scene, member: MachineId) -> Vec<&str> {
 #[test]
 fn the_rows_only_draw_the_listed_members_and_clients() {
     let lab = after(3, "put pet cat; c2: get pet; run 200ms");
-    let listed = omitted("picture members: n1 | n3\npicture clients: c2");
+    let listed = figure("picture members: n1 | n3\npicture clients: c2");
     let scene = draw(View::Rows, &lab, 0, listed, WIDTHS[0]);
     let is_drawn = |id| scene.find(&ElementKind::Member.of(MachineId(id))).is_some();
     assert_eq!([1, 2, 3].map(is_drawn), [true, false, true]);
     assert!(scene.find(&Ring::Client(2).shared()).is_some());
     assert!(scene.find(&Ring::You.shared()).is_none());
-    assert!(scene.height < draw(View::Rows, &lab, 0, omitted(""), WIDTHS[0]).height);
+    assert!(scene.height < draw(View::Rows, &lab, 0, figure(""), WIDTHS[0]).height);
 }
 
 #[test]
 fn the_rows_can_do_without_housekeeping_stores_or_logs() {
     let lab = after(3, "put pet cat; crash n3; restart n3; run 2s; put pet dog; run 200ms");
     let without = |parts: &str| {
-        draw(View::Rows, &lab, 0, omitted(&format!("picture without: {parts}")), WIDTHS[0])
+        draw(View::Rows, &lab, 0, figure(&format!("picture without: {parts}")), WIDTHS[0])
     };
     let value = ElementKind::Value("pet".into()).of(N1);
     assert!(entries(&without("store"), N1).contains(&"a sliver"));
@@ -111,9 +94,12 @@ fn the_rows_can_do_without_housekeeping_stores_or_logs() {
 
 #[test]
 fn the_first_term_and_all_before_it_get_the_first_colour() {
-    assert_eq!([1, 2, 4, 5, 6].map(|term| omitted("").color_of(term)), [2, 2, 2, 3, 4]);
+    assert_eq!(
+        [1, 2, 4, 5, 6].map(|term| Omitted::new(&figure(""), Some(4)).color_of(term)),
+        [2, 2, 2, 3, 4]
+    );
     assert_eq!(Omitted::default().color_of(5), 5);
-    assert!(omitted("").is_empty());
+    assert!(Omitted::new(&figure(""), Some(4)).is_empty());
 }
 
 #[test]
@@ -134,7 +120,7 @@ fn a_refused_candidate_keeps_its_no_and_the_reason() {
     });
     let (lab, start) = refused.expect("n3 asks first in some run");
     for width in WIDTHS {
-        let scene = draw(View::Ring, &lab, start, omitted(ELECTION), width);
+        let scene = draw(View::Ring, &lab, start, figure(ELECTION), width);
         shows(&scene, Some(2), &["no"]);
         assert_eq!(entries(&scene, MachineId(2)), ["dog", "fox"]);
         assert_eq!(entries(&scene, MachineId(3)), ["dog"]);
@@ -151,7 +137,7 @@ fn a_crash_at_any_moment_moves_nothing_in_a_machine() {
         let mut lab = after(1, "put pet hen; put pet cat; put pet dog; run 190ms");
         let start = lab.timeline().cursor();
         lab.run_to_end(&format!("request c1 put pet elk; run {ms}ms; crash n1; run 6s"));
-        let scene = draw(View::Inside, &lab, start, omitted(MACHINE), WIDTHS[1]);
+        let scene = draw(View::Inside, &lab, start, figure(MACHINE), WIDTHS[1]);
 
         let record = |value| {
             let is_record = |kind: &_| matches!(kind, ElementKind::Inner(Inner::Record { .. }));
@@ -180,7 +166,7 @@ fn figures_with_parts_left_out_are_whole_in_random_runs() {
         (View::Rows, "picture without: log\npicture clients: none"),
         (View::Rows, "picture without: store | housekeeping\npicture members: n1 | n3"),
     ];
-    let figures = figures.map(|(view, lines)| (view, omitted(lines)));
+    let figures = figures.map(|(view, lines)| (view, figure(lines)));
     let mut found = BTreeSet::new();
     for seed in 0..sweep::size(6, 24) {
         let mut rng = Rng::stream(seed, "cast", 0);
@@ -190,7 +176,7 @@ fn figures_with_parts_left_out_are_whole_in_random_runs() {
             lab.run_to_end(&random_fault_or_line(&mut rng, 3));
             lab.run_to_end(&format!("run {}ms", 1 + rng.below([80, 900][round % 2])));
             for ((view, omitted), width) in figures.iter().flat_map(|it| WIDTHS.map(|w| (it, w))) {
-                let wrong = faults(&draw(*view, &lab, 0, *omitted, width));
+                let wrong = faults(&draw(*view, &lab, 0, omitted.clone(), width));
                 let place = format!("{view:?} at {width}, seed {seed}, round {round}");
                 found.extend(wrong.first().map(|fault| format!("{place}: {fault}")));
             }
@@ -202,6 +188,6 @@ fn figures_with_parts_left_out_are_whole_in_random_runs() {
 /// Released lessons leave out the card of the log, and a story then passes through the rows.
 #[test]
 fn a_list_for_a_members_cards_takes_no_log_from_the_rows() {
-    assert!(omitted("show: rows\npicture without: log").log);
-    assert!(!omitted("show: inside n1\npicture without: log").log);
+    assert!(Omitted::new(&figure("show: rows\npicture without: log"), None).log);
+    assert!(!Omitted::new(&figure("show: inside n1\npicture without: log"), None).log);
 }

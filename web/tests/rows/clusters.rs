@@ -5,13 +5,15 @@ use crate::support::{
     random_run::{at_moments_of_recovery, runs},
     words::EN,
 };
+use account::cluster::frame;
 use engine::{
     base::MachineId,
     etcd::server::EtcdServer,
     sim::{World, timeline::Timeline},
 };
+use figures::read::Rows;
 use model::{
-    present::{cluster::frame, headline::claim, pictures::rows::Rows},
+    present::headline::claim,
     state::lab::{Lab, newest},
     text::Words,
 };

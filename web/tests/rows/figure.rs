@@ -1,23 +1,26 @@
 //! The rows as an article's figure: they fit their stage, draw their clients, and leave out the section before.
 
 use super::{count, faults, random_fault_or_line, shows, texts};
-use crate::support::{
-    tab::{LESSONS, Tab},
-    words::EN,
+use crate::{
+    drawing,
+    support::{
+        tab::{LESSONS, Tab},
+        words::EN,
+    },
 };
+use account::cluster::frame;
 use engine::{
     base::{MachineId, Rng},
+    lab::lesson::{PicturePart, View},
     sim::{MomentId, timeline::Timeline},
 };
+use figures::{
+    layouts::rows::figure_height,
+    omitted::Omitted,
+    options::{Options, Section},
+    scene::{Element, ElementKind, Ring, Scene, Theme},
+};
 use model::{
-    present::{
-        cluster::frame,
-        pictures::{
-            parts::{Disks, Omitted},
-            rows::Source,
-        },
-    },
-    scene::{Element, ElementKind, Rect, Ring, Scene, Theme},
     state::{
         State,
         lab::{Lab, newest},
@@ -27,43 +30,29 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::pictures::{
-    handles::HandleBuilder,
-    parts::LayoutHints,
-    rows::figure_height,
-    stage::{Picture, shown_level},
-};
+use web::views::pictures::stage::shown_level;
 
 const LAPTOP: i32 = 780;
 const PHONE: i32 = 358;
 
-fn height(members: usize, omitted: Omitted, width: i32) -> i32 {
+fn height(members: usize, without: &[PicturePart], width: i32) -> i32 {
+    let omitted = Omitted::new(&drawing::figure(View::Rows, without), None);
     figure_height(&Theme::estimated(), members, omitted, width)
 }
 
-fn plain() -> Omitted {
-    let mut omitted = Omitted::default();
-    (omitted.terms, omitted.indexes, omitted.revisions) = (true, true, true);
-    omitted
-}
+const PLAIN: &[PicturePart] = &[PicturePart::Terms, PicturePart::Indexes, PicturePart::Revisions];
 
 /// Draws a run as the figure of a section that begins at a moment.
-fn figure(words: Words, lab: &Lab, start: MomentId, omitted: Omitted, size: (i32, i32)) -> Scene {
-    let (timeline, stage) = (lab.timeline(), Rect::from_size(size.0, size.1));
-    let frame = frame(timeline);
-    let source = Source {
-        lab: Some(lab),
-        omitted,
-        section_start: Some(start),
-        ..Source::new(timeline, &frame)
-    };
-    let hints = LayoutHints {
-        is_figure: true,
-        is_guided: true,
-        omitted,
-        ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
-    };
-    Picture::draw(words, &source, &hints, &mut Disks::default(), None).scene
+fn figure(
+    words: Words,
+    lab: &Lab,
+    start: MomentId,
+    without: &[PicturePart],
+    size: (i32, i32),
+) -> Scene {
+    let section = Section { start: Some(start), ..Section::default() };
+    let options = Options { section, is_figure: true, is_guided: true, ..drawing::options(words) };
+    drawing::of_lab(words, lab, &drawing::figure(View::Rows, without), size, &options).scene
 }
 
 /// Returns the figure of three members after the commands of an earlier section, and then its own.
@@ -71,7 +60,7 @@ fn section(earlier: &str, own: &str) -> Scene {
     let mut lab = super::after(3, earlier);
     let start = lab.timeline().cursor();
     lab.run_to_end(own);
-    figure(Words::EN, &lab, start, plain(), (LAPTOP, height(3, plain(), LAPTOP)))
+    figure(Words::EN, &lab, start, PLAIN, (LAPTOP, height(3, PLAIN, LAPTOP)))
 }
 
 fn misfits(scene: &Scene, size: (i32, i32)) -> Vec<String> {
@@ -90,10 +79,10 @@ fn misfits(scene: &Scene, size: (i32, i32)) -> Vec<String> {
 
 #[test]
 fn a_figure_is_about_as_high_as_its_members() {
-    assert_eq!([1, 3].map(|members| height(members, plain(), LAPTOP)), [125, 289]);
+    assert_eq!([1, 3].map(|members| height(members, PLAIN, LAPTOP)), [125, 289]);
     for members in 1..=9 {
-        assert!(height(members, Omitted::default(), LAPTOP) <= 440);
-        assert!(height(members, Omitted::default(), PHONE) <= 420);
+        assert!(height(members, &[], LAPTOP) <= 440);
+        assert!(height(members, &[], PHONE) <= 420);
     }
 }
 
@@ -113,7 +102,7 @@ fn a_figure_fits_its_stage_in_random_runs() {
             }
             lab.run_to_end(&format!("run {}ms", 1 + rng.below([80, 900][round % 2])));
             let words = if rng.below(2) == 0 { Words::EN } else { chinese };
-            let omitted = if rng.below(2) == 0 { plain() } else { Omitted::default() };
+            let omitted = if rng.below(2) == 0 { PLAIN } else { &[] };
             for width in [LAPTOP, PHONE] {
                 // a reader may have added members, and another view may need more room
                 let asked = members.saturating_sub(rng.below(2)).max(1) as usize;
@@ -135,11 +124,12 @@ fn misfits_of_section(state: &State) -> Vec<String> {
     }
     let frame = frame(state.lab.timeline());
     let misfits = [LAPTOP, PHONE].map(|width| {
-        let size = (width, height(frame.members.len(), Omitted::on_stage(state), width));
+        let size = (
+            width,
+            height(frame.members.len(), &model::present::stage::figure(state).without, width),
+        );
         let (words, room) = (Words::EN, Room::new(size.0 as u32, size.1 as u32));
-        let (disks, handles) = (&mut Disks::default(), HandleBuilder::new(words, state, &frame));
-        let picture =
-            Picture::in_room(words, Theme::estimated(), state, &frame, disks, room, handles);
+        let picture = drawing::of_state(words, state, room, true);
         let mut misfits = misfits(&picture.scene, size);
         if picture.scene.find(&Ring::You.shared()).is_none() {
             misfits.push("you aren't drawn".into());
@@ -176,9 +166,9 @@ fn the_figures_of_lessons_fit_their_stages_while_they_play() {
 #[test]
 fn a_higher_stage_centres_a_figure_and_does_not_stretch_it() {
     let lab = super::after(3, "put pet cat; run 200ms");
-    let asked = height(3, plain(), LAPTOP);
+    let asked = height(3, PLAIN, LAPTOP);
     let [low, high] = [asked, asked + 100].map(|height| {
-        let scene = figure(Words::EN, &lab, 0, plain(), (LAPTOP, height));
+        let scene = figure(Words::EN, &lab, 0, PLAIN, (LAPTOP, height));
         scene.find(&ElementKind::Member.of(MachineId(3))).expect("n3").rect
     });
     assert_eq!((high.size(), high.top), (low.size(), low.top + 50));
@@ -187,7 +177,7 @@ fn a_higher_stage_centres_a_figure_and_does_not_stretch_it() {
 #[test]
 fn a_phone_shows_the_log_and_the_store_below_you() {
     let lab = super::after(3, "put pet cat; run 200ms");
-    let scene = figure(Words::EN, &lab, 0, plain(), (PHONE, height(3, plain(), PHONE)));
+    let scene = figure(Words::EN, &lab, 0, PLAIN, (PHONE, height(3, PLAIN, PHONE)));
     let place = |id| scene.find(&id).expect("it's drawn").rect;
     let entry = place(ElementKind::Entry { index: 9, term: 2 }.of(MachineId(1)));
     let value = place(ElementKind::Value("pet".into()).of(MachineId(1)));

@@ -5,25 +5,25 @@ use super::{
     opened::{ROOMS, assert_none, pictures},
     random_line, shows,
 };
-use crate::support::words::EN;
+use crate::{drawing, support::words::EN};
 use engine::base::{MachineId, Rng};
-use model::{
-    present::{
-        cluster::frame,
-        pictures::parts::{Disks, Omitted, staging::CardId},
-    },
+use figures::{
+    options::Half,
+    read::staging::CardId,
     scene::{ElementKind, Id, Inner, Rect, Ring, Scene, Style, Theme},
+};
+use model::{
     state::{
         State,
         lesson::session::LessonSession,
         msg::{LessonMsg, Msg},
         story::stories::{PreparedStory, StoryId, make},
-        ui::{Room, level::Level, options::Half},
+        ui::{Room, level::Level},
     },
     text::Words,
 };
 use std::collections::BTreeMap;
-use web::views::pictures::{inside::figure_height, stage::Picture};
+use web::views::pictures::inside::figure_height;
 
 const N1: MachineId = MachineId(1);
 /// The width of a figure on a laptop and on a phone, and its greatest height there.
@@ -73,15 +73,14 @@ fn all_figures() -> impl Iterator<Item = (String, State)> {
     let all = files.flat_map(|file| figures(&file.file_name().to_string_lossy()));
     // a bare machine has no cards, and `cast.rs` looks at it
     all.filter(|(_, state)| {
-        !web::views::pictures::rows::figure::is_machine(Omitted::on_stage(state))
+        !figures::layouts::rows::figure::is_machine(model::present::stage::omitted(state))
     })
 }
 
 fn draw(words: Words, state: &State, width: i32, spare_height: i32) -> Scene {
     let theme = Theme::estimated();
-    let height = figure_height(&theme, Omitted::on_stage(state), width) + spare_height;
-    let (frame, room) = (frame(state.lab.timeline()), Room::new(width as u32, height as u32));
-    Picture::in_room(words, theme, state, &frame, &mut Disks::default(), room, None).scene
+    let height = figure_height(&theme, model::present::stage::omitted(state), width) + spare_height;
+    drawing::of_state(words, state, Room::new(width as u32, height as u32), false).scene
 }
 
 #[test]
@@ -130,7 +129,8 @@ fn every_figure_of_a_lesson_fits_its_stage_with_both_halves() {
     let (mut found, mut count) = (Vec::new(), 0);
     for (name, state) in all_figures() {
         for (width, most) in FIGURES {
-            let height = figure_height(&Theme::estimated(), Omitted::on_stage(&state), width);
+            let height =
+                figure_height(&Theme::estimated(), model::present::stage::omitted(&state), width);
             assert!(height <= most, "{name}");
             for words in [Words::EN, Words::chinese()] {
                 let scene = draw(words, &state, width, 0);

@@ -2,18 +2,18 @@
 
 use super::Viewer;
 use crate::support::words::EN;
-use account::answer::Answer;
+use account::{answer::Answer, cluster::frame};
 use engine::{base::MachineId, sim::timeline::Timeline};
-use model::{
-    present::{
-        cluster::frame,
-        pictures::{
-            inside::watchers::Cursor,
-            parts::short_names::{Drawn, ShortNames, WrittenAt},
-            rows::request::Progress,
-        },
+use figures::{
+    options::Selection,
+    read::{
+        entry::short_names::{Drawn, ShortNames, WrittenAt},
+        inside::watchers::Cursor,
+        request::Progress,
     },
-    state::lab::{Lab, Selection, newest},
+};
+use model::{
+    state::lab::{Lab, newest},
     text::Words,
 };
 use web::views::pictures::menus::actions::offer;

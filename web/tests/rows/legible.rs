@@ -3,14 +3,14 @@
 use super::{ROOMS, Viewer, after, count, shows};
 use crate::support::words::EN;
 use engine::{base::MachineId, sim::timeline::Timeline};
-use model::{
-    present::pictures::parts::staging::CardId,
+use figures::{
+    read::staging::CardId,
     scene::{
         Axis, Element, ElementKind, HandleId, Id, Inner, Rect, Scene, Shape, Style, TYPE_SIZE,
     },
-    state::lab::Lab,
     text::measure,
 };
+use model::state::lab::Lab;
 use std::collections::{BTreeMap, BTreeSet};
 
 const REAL_KEYS: &str = "put /registry/pods/default/nginx Pending; put /config/timeout 30s; \

@@ -12,35 +12,28 @@ mod plain;
 mod terms;
 pub mod truth;
 
-use crate::{closeups::printed, support::words::EN};
+use crate::{closeups::printed, drawing, support::words::EN};
+use account::cluster::tally::Topic;
 use engine::{
     base::{MachineId, Rng},
     lab::{
         insight::story::Story,
-        lesson::{play, read::read},
+        lesson::{View, play, read::read},
     },
     sim::{MomentId, Scenario, timeline::Timeline},
 };
+use figures::{
+    Picture,
+    options::{Choice, Half, Opened, Options, Section},
+    read::{Rows, disks::Disks},
+    scene::{Element, ElementKind, Layer, Point, Rect, Scene, Shape, Style},
+};
 use model::{
-    present::{
-        cluster::{frame, tally::Topic},
-        pictures::{
-            parts::Disks,
-            rows::{Opened, Rows, Source},
-        },
-    },
-    scene::{Element, ElementKind, Layer, Point, Rect, Scene, Shape, Style, Theme},
-    state::{
-        lab::{Lab, newest},
-        ui::options::{Choice, Half},
-    },
+    state::lab::{Lab, newest},
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::pictures::{
-    parts::LayoutHints,
-    stage::{Picture, summary, tables},
-};
+use web::views::pictures::stage::{summary, tables};
 
 /// The room for the picture at 1366×657 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
 const ROOMS: [(i32, i32); 8] = [
@@ -88,32 +81,28 @@ impl Viewer {
     }
 
     fn look_at(&self, lab: &Lab, story: Option<(&Story, usize)>) -> (Rows, Scene) {
-        let timeline = lab.timeline();
-        let opened = self.open.map(|member| Opened { member, story, prefers_cards: false });
-        let stage = Rect::from_size(self.room.0, self.room.1);
-        let hints = LayoutHints {
+        let options = Options {
+            opened: self.open.map(|member| Opened { member, story, prefers_cards: false }),
             prompt: (!self.is_figure).then_some(Point { x: 0, y: 200 }),
             is_figure: self.is_figure,
             half: self.half,
             is_guided: self.is_guided || story.is_some(),
-            ..LayoutHints::new(Theme::estimated(), stage, timeline.world())
-        };
-        let source = Source {
-            timeline,
-            frame: &frame(timeline),
-            choice: &self.choice,
-            revision: None,
+            section: Section {
+                hides_future: self.is_guided || story.is_some(),
+                hides_steps: story.is_some(),
+                ..Section::default()
+            },
+            choice: self.choice.clone(),
             followed: self.followed,
-            opened,
-            compaction: None,
-            lesson: None,
-            lab: Some(lab),
-            omitted: hints.omitted,
-            keys: None,
-            section_start: None,
+            ..drawing::options(self.words)
         };
-        let Picture { rows, scene, .. } =
-            Picture::draw(self.words, &source, &hints, &mut Disks::default(), None);
+        let Picture { rows, scene, .. } = drawing::of_lab(
+            self.words,
+            lab,
+            &drawing::figure(View::Rows, &[]),
+            self.room,
+            &options,
+        );
         (rows, scene)
     }
 }

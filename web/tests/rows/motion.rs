@@ -2,17 +2,20 @@
 
 use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
 use crate::support::{tab::lesson, words::EN};
+use account::cluster::tally::Topic;
 use engine::{
     base::MachineId,
     lab::{insight::story::Story, lesson::play},
 };
-use model::{
-    present::{cluster::tally::Topic, pictures::rows::narration::Remark},
+use figures::{
+    options::Half,
+    read::narration::Remark,
     scene::{Actor, Clock, ElementKind, Hue, Id, Origin, Pace, Pose, Scene, Shape, Transition},
+};
+use model::{
     state::{
         lab::Lab,
         story::stories::{PreparedStory, StoryId, make},
-        ui::options::Half,
     },
     text::Words,
 };

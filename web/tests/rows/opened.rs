@@ -10,19 +10,21 @@ use engine::{
     lab::insight::story::{Kind, Story},
     sim::{Scenario, timeline::Timeline},
 };
-use model::{
-    present::pictures::{
-        parts::staging::{CardId, KINDS, is_between_members, staging},
-        rows::Rows,
+use figures::{
+    options::Half,
+    read::{
+        Rows,
+        staging::{CardId, KINDS, is_between_members, staging},
     },
     scene::{
         Clock, Control, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style,
         Transition,
     },
+};
+use model::{
     state::{
         lab::{Lab, newest},
         story::stories::{PreparedStory, StandIn, StoryId, make},
-        ui::options::Half,
     },
     text::Words,
 };

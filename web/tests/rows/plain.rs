@@ -1,9 +1,9 @@
 //! Equal members look equal, and etcd's own entries take little room.
 
 use super::{ROOMS, Viewer, after, texts};
-use model::{
+use figures::{
+    options::Choice,
     scene::{ElementKind, Scene},
-    state::ui::options::Choice,
 };
 use std::collections::BTreeSet;
 

@@ -3,6 +3,7 @@
 use super::{ROOMS, after, count, faults, legible, random_fault_or_line, shows, texts};
 use crate::{
     closeups::printed,
+    drawing,
     support::{tab::Tab, words::EN},
 };
 use account::steps::rounds::{Decision, Probe, ProbeResult, Reason, Round, Vote};
@@ -12,17 +13,16 @@ use engine::{
         MessageType, Raft, Trace,
         trace::Election::{VoteCast, VoteIgnored, VoteRejected},
     },
+    lab::lesson::View,
     sim::{Body, Event, MomentId, Peer, World, timeline::Timeline},
 };
+use figures::{
+    Picture,
+    options::Section,
+    read::terms::Exchange,
+    scene::{ElementKind, Scene},
+};
 use model::{
-    present::{
-        cluster::frame,
-        pictures::{
-            parts::Disks,
-            rows::{Source, terms::Exchange},
-        },
-    },
-    scene::{ElementKind, Rect, Scene, Theme},
     state::{
         lab::{Lab, experiment::Shortcut, newest},
         msg::{GestureMsg, LessonMsg},
@@ -30,14 +30,16 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeSet;
-use web::views::pictures::{parts::LayoutHints, rows::terms::table, stage::Picture};
+use web::views::pictures::stage::terms_tables;
 
 fn draw(lab: &Lab, words: Words, (width, height): (i32, i32)) -> Picture {
-    let (timeline, frame) = (lab.timeline(), frame(lab.timeline()));
-    let hints =
-        LayoutHints::new(Theme::estimated(), Rect::from_size(width, height), timeline.world());
-    let source = Source { lab: Some(lab), ..Source::new(timeline, &frame) };
-    Picture::draw_terms(words, &source, &hints, &mut Disks::default())
+    drawing::of_lab(
+        words,
+        lab,
+        &drawing::figure(View::Terms, &[]),
+        (width, height),
+        &drawing::options(words),
+    )
 }
 
 fn scene(lab: &Lab) -> Scene {
@@ -112,7 +114,7 @@ fn the_picture_and_the_table_say_why_a_candidate_lost() {
     shows(&scene, Some(3), &["yes", EN.rows.reason(Reason::Shorter)]);
     shows(&scene, Some(6), &["lost", &EN.rows.out_of_reach(4)]);
 
-    let table = printed(&table(Words::EN, &rows, &Exchange::new(&tab.state.lab, None)));
+    let table = printed(&terms_tables(Words::EN, &rows, &tab.state.lab));
     let reason = EN.rows.reason(Reason::LongerButLower);
     assert!(
         table.contains(&format!("n7 | … 2 2 2 3 3 3 4 4 4 4 4 | 27 | yes · {reason}")),
@@ -172,7 +174,7 @@ fn a_candidate_whose_term_is_over_has_lost() {
 fn a_yes_stands_when_a_late_copy_of_the_request_is_refused() {
     let mut tab = figure_7();
     tab.script("campaign n5; run until became-leader");
-    let mut exchange = Exchange::new(&tab.state.lab, None);
+    let mut exchange = Exchange::new(tab.state.lab.playhead(), Section::default());
     let votes = &mut exchange.round.as_mut().expect("its election").votes;
     let Vote { voter, moment, .. } = votes[0];
     votes.push(Vote {
@@ -244,7 +246,7 @@ fn mistakes(
     room: (i32, i32),
     checked: &mut BTreeSet<MomentId>,
 ) -> Vec<String> {
-    let (timeline, exchange) = (lab.timeline(), Exchange::new(lab, None));
+    let (timeline, exchange) = (lab.timeline(), Exchange::new(lab.playhead(), Section::default()));
     let scene = draw(lab, words, room).scene;
     let mut wrong = [faults(&scene), legible::flaws(timeline, &scene)].concat();
     for member in timeline.world().machine_ids() {
@@ -315,7 +317,11 @@ fn in_random_runs_every_answer_is_the_engines_and_no_label_covers_another() {
             let wrong = mistakes(&lab, words, room, &mut checked).into_iter().take(1);
             found.extend(wrong.map(|it| format!("{it} (seed {seed}, moment {moment}, {room:?})")));
             reasons.extend(
-                Exchange::new(&lab, None).round.iter().flat_map(|it| &it.votes).map(|it| it.reason),
+                Exchange::new(lab.playhead(), Section::default())
+                    .round
+                    .iter()
+                    .flat_map(|it| &it.votes)
+                    .map(|it| it.reason),
             );
         }
     }

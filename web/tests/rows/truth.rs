@@ -2,17 +2,15 @@
 
 use super::Viewer;
 use crate::support::random_run::{at_moments_of_run, runs};
+use account::cluster::tally::{Tally, Topic};
 use engine::{
     base::{Index, MachineId, Rng},
     etcd::{mvcc::Revision, raft::Role, server::EtcdServer},
     lab::insight::member_log::MemberLog,
     sim::{Action, Event, Machine, Peer, timeline::Timeline},
 };
-use model::{
-    present::{
-        cluster::tally::{Tally, Topic},
-        pictures::rows::{Rows, log::Agreement, request::Request},
-    },
+use figures::{
+    read::{Rows, log::Agreement, request::Request},
     scene::{Axis, Element, ElementKind, Inner, Scene, Shape, Style},
 };
 use std::{collections::BTreeSet, mem::discriminant};

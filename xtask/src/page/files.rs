@@ -41,7 +41,10 @@ pub fn write(folder: &Path, build: Build) -> Result<Vec<File>> {
         File::new("worker.js", fs::read(root().join("static/scripts/worker.js"))?),
         File::new("lessons-en.md", joined("static/lessons/en")?),
         File::new("lessons-zh.md", joined("static/lessons/zh")?),
-        File::new("words-zh.txt", joined("web/model/src/text/zh")?),
+        File::new(
+            "words-zh.txt",
+            joined("web/model/src/text/zh")? + &joined("web/figures/src/text/zh")?,
+        ),
         File::new("licenses.txt", licenses::text()?),
     ];
     for file in &files {

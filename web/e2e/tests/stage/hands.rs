@@ -9,7 +9,8 @@ use e2e::{
     visitor::arrive,
     words::EN,
 };
-use model::{present::headline::request::Asked, state::ui::options::Half};
+use figures::options::Half;
+use model::present::headline::request::Asked;
 use serde_json::json;
 use std::time::Duration;
 
@@ -347,7 +348,7 @@ async fn an_empty_part_fills_itself_and_its_program_can_be_stopped() -> Answer {
     browser.press("2").await?;
     let labelled = |label| format!("[aria-label*='{label}']");
     for (selector, text, command) in [
-        (labelled(EN.play.add_key).as_str(), "", "put pet cat --endpoints=n2"),
+        (labelled(EN.handles.add_key).as_str(), "", "put pet cat --endpoints=n2"),
         (&labelled(EN.play.add_watcher), "", "c2: watch pet --endpoints=n2"),
         ("[data-thing^='n2/Watcher']", "c2", ""),
         (".pointed button", EN.play.stop_reading, "pause c2"),

@@ -11,10 +11,8 @@ use e2e::{
     visitor::{arrive, arrive_in_real_time},
     words::{EN, fixed_part},
 };
-use model::{
-    present::{headline::change::ChangeKind, pictures::rows::narration::Remark},
-    state::story::stories::StoryId,
-};
+use figures::read::narration::Remark;
+use model::{present::headline::change::ChangeKind, state::story::stories::StoryId};
 use serde_json::json;
 
 /// Five members that n1 leads, with a key that has two generations.

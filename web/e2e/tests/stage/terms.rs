@@ -7,7 +7,7 @@ use e2e::{
     level::learn,
     words::EN,
 };
-use model::state::ui::options::Half;
+use figures::options::Half;
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]

@@ -8,7 +8,7 @@ use e2e::{
     level::tap,
     words::{EN, fixed_part},
 };
-use model::present::pictures::rows::narration::Remark;
+use figures::read::narration::Remark;
 
 const MOMENT: &str = "window.lab.state().moment";
 const ARROWS: &str = "document.querySelectorAll('.lanes .arrow').length";

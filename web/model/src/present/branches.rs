@@ -1,7 +1,7 @@
 //! The tree of branches, and the run beside yours, as values.
 
-use super::cluster::{self, frame::Frame};
 use crate::stable_sort::Order;
+use account::cluster::{self, frame::Frame};
 use engine::{
     base::Time,
     lab::{

@@ -1,9 +1,6 @@
 //! The caption that tells the run of an article's figure. It names the clients as the figure draws them.
 
-use super::{
-    headline::change::ChangeKind,
-    pictures::parts::{Omitted, label},
-};
+use super::headline::change::ChangeKind;
 use crate::state::{
     State,
     lesson::{
@@ -32,6 +29,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
+use figures::{omitted::Omitted, read::entry::label};
 
 /// The line below a figure's picture.
 #[derive(Clone, PartialEq, Debug)]
@@ -127,7 +125,7 @@ impl<'a> Caption<'a> {
             Caption::of_step(
                 step,
                 lab.timeline(),
-                Omitted::on_stage(state),
+                crate::present::stage::omitted(state),
                 session.shows(View::Store),
             )
         } else if control.run == Some(FigureRun::Commands) {

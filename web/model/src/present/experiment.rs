@@ -1,18 +1,15 @@
 //! The one thing that is worth trying now.
 
-use super::{
-    pictures::handles::reply::endpoint,
-    prepared::{Label, PreparedCommand},
-};
+use super::prepared::{Label, PreparedCommand};
 use crate::state::{
     lab::{
         Lab,
-        clock::wait::{HANGS_AFTER, leader},
-        composer::{Composer, Verb, unused_lease},
+        clock::wait::HANGS_AFTER,
+        composer::{Composer, unused_lease},
     },
     msg::{GestureMsg, Msg},
 };
-use account::survey::{foremost, needs_login, reaches_majority, recent_acts};
+use account::survey::{foremost, leader, needs_login, reaches_majority, recent_acts};
 use engine::{
     base::MachineId,
     etcd::server::Request,
@@ -22,6 +19,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
+use figures::{gesture::Verb, read::reply::endpoint};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Experiment {

@@ -1,6 +1,6 @@
 //! What an article knows of a figure before it plays.
 
-use super::pictures::parts::Omitted;
+use super::stage::figure_of_step;
 use crate::state::{lesson::session::LessonSession, ui::level::Level};
 use engine::{
     lab::{
@@ -9,6 +9,7 @@ use engine::{
     },
     sim::Action,
 };
+use figures::omitted::Omitted;
 
 /// What a figure's height follows from, besides the width.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -54,12 +55,12 @@ impl FigurePlan {
     fn new(session: &LessonSession, members: usize) -> FigurePlan {
         let Step { figure, result, .. } = session.written();
         let [first_view, result_view] = session.views();
+        let omitted = |is_result| {
+            Omitted::new(&figure_of_step(session, is_result), session.lesson.first_colored_term)
+        };
         let quotes = figure.quotes.len().max(result.quotes.len());
         FigurePlan {
-            views: [
-                (first_view.level, Omitted::of_picture(session, false)),
-                (result_view.level, Omitted::of_picture(session, true)),
-            ],
+            views: [(first_view.level, omitted(false)), (result_view.level, omitted(true))],
             members,
             explains: session.shows(View::Why),
             // a task has its answers at the prompt, and a knob has its sentences

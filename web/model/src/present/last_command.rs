@@ -1,6 +1,5 @@
 //! What you've typed last and what it has printed, for the one line that a slide has.
 
-use super::{bidi::isolate, entry::short};
 use crate::state::lab::{
     is_help,
     terminal::scrollback::{Block, Line, LineKind, Scrollback},
@@ -11,6 +10,7 @@ use engine::{
     lab::script::{Command, syntax::parse::parse_for_any},
     sim::MomentId,
 };
+use figures::{read::entry::content::short, text::bidi::isolate};
 
 /// In characters. Both fit into two lines of a slide.
 const COMMAND_MAX: usize = 60;

@@ -1,10 +1,7 @@
 //! The entries of the Cluster and Faults menus that depend on the members. Only those that can work are there.
 
-use super::{
-    cluster::frame::{Frame, MemberView, Role, Standing},
-    prepared::PreparedCommand,
-    suggest::partition,
-};
+use super::{prepared::PreparedCommand, suggest::partition};
+use account::cluster::frame::{Frame, MemberView, Role, Standing};
 use engine::{
     base::{MachineId, Time},
     lab::script::{Command, MemberAction, Who},

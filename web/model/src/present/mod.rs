@@ -4,12 +4,10 @@
 //! above the picture, and `pictures` and `tools` have the values of those views. `deck` makes a
 //! demo's slides from a run, and `search` ranks the course for a question.
 
-pub mod bidi;
 pub mod branches;
 pub mod caption;
-pub mod cluster;
+pub mod compaction;
 pub mod deck;
-pub mod entry;
 pub mod experiment;
 pub mod figure;
 pub mod headline;
@@ -21,6 +19,7 @@ pub mod quote;
 pub mod requests;
 pub mod restore;
 pub mod search;
+pub mod stage;
 pub mod suggest;
 pub mod time_axis;
 pub mod tools;

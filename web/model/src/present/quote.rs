@@ -1,11 +1,6 @@
 //! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
 
-use super::{
-    bidi::isolate,
-    entry::{self, short},
-};
-use crate::state::lab::Lab;
-use crate::state::{State, demo::deck::Slide};
+use crate::state::{State, demo::deck::Slide, lab::Lab};
 use account::{
     decisions::command::{ended_commands, ended_requests},
     survey::recent_acts,
@@ -27,6 +22,10 @@ use engine::{
         Action, ClientId, MomentId, Peer,
         timeline::{Act, Timeline},
     },
+};
+use figures::{
+    read::entry::{content as entry, content::short},
+    text::bidi::isolate,
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,11 +1,11 @@
 //! The two alternatives to the prompt's command: one for a machine, and one for the network.
 
 use super::{
-    cluster::frame::Frame,
     menus::{ClusterAction, end_slowness, toggle_loss, toggle_power},
     prepared::PreparedCommand,
 };
 use crate::stable_sort::Order;
+use account::cluster::frame::Frame;
 use engine::{base::MachineId, lab::script::Command, sim::Action};
 
 /// Returns what could be broken next, or repaired if it's broken.

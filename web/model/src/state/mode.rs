@@ -11,6 +11,7 @@ use super::{
 };
 use account::survey::recent_acts;
 use engine::{lab::lesson::Lesson, sim::MomentId};
+use figures::options::HandleVisibility;
 
 #[derive(Clone, Copy)]
 pub struct PageMode<'a> {
@@ -115,16 +116,6 @@ pub enum Narrator {
     Lesson,
     Editor,
     Rehearsal,
-}
-
-/// How much of the picture's handles can be seen.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum HandleVisibility {
-    /// The first screen stays calm. Its members can still be dragged and cut apart.
-    Unseen,
-    /// A text explains the picture, so they take no room, and only appear with the pointer or the focus.
-    OnHover,
-    Shown,
 }
 
 /// What the client's card has.

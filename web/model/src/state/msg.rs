@@ -4,7 +4,6 @@ use super::{
     export::ExportMsg,
     files::FilesMsg,
     lab::{
-        Selection,
         clock::{playback::PauseWhen, wait::Wait},
         composer::Composer,
         experiment::Shortcut,
@@ -14,20 +13,17 @@ use super::{
     lesson::article::Quote,
     storage::device::Entry,
     story::stories::StoryId,
-    ui::{
-        Dialog, Room, Theme,
-        lanes::LanesMsg,
-        level::Level,
-        notice::Notice,
-        options::{Choice, Options},
-        pointed::Pointed,
-    },
+    ui::{Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options},
 };
 use account::Part;
 use engine::{
     base::{MachineId, Time},
     lab::{insight::rehearsal::Setup, lesson::Lesson, script::Command},
     sim::{ClientId, MomentId},
+};
+use figures::{
+    gesture::{Gesture, pointed::Pointed},
+    options::{Choice, Selection},
 };
 use std::rc::Rc;
 
@@ -217,8 +213,8 @@ pub enum GestureMsg {
     /// Lets this much time pass in a few seconds.
     Hurry(Time),
     Shortcut(Shortcut),
-    /// Draws this member's store large. A second time, the ring chooses again.
-    ShowStore(MachineId),
+    /// Something was clicked or dragged in a picture.
+    Picture(Gesture),
     /// Opens a close-up at something in it.
     Choose(Part, Choice),
     /// Commands that run at once, and then a line that plays step by step.

@@ -4,7 +4,7 @@ use super::{
     State,
     demo::DeckMsg,
     guide::Guide,
-    lab::{Lab, Selection, terminal::scrollback::LineKind},
+    lab::{Lab, terminal::scrollback::LineKind},
     msg::{LessonMsg, Msg, StoryMsg},
     storage::{self, device::Shelf},
     ui::{
@@ -15,6 +15,7 @@ use super::{
     },
 };
 use engine::base::pasted::decode_whole;
+use figures::options::Selection;
 
 impl State {
     /// Handles a message when the real clock says `now_ms`.

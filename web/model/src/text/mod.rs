@@ -13,25 +13,20 @@
 mod en;
 pub mod headline;
 mod insight;
-pub mod measure;
 mod phrases;
 mod prepared;
 mod steps;
-pub mod translation;
 mod why;
-pub mod words;
 
 use crate::{explain::rule::Rule, present::search, state::learn::library::Course};
 use en::Groups;
-use engine::base::{MachineId, Name, Time, ToText};
-use phrases::Phrases;
-use std::{
-    fmt::{self, Display},
-    ops::Deref,
-    rc::Rc,
-    sync::LazyLock,
+use engine::base::{Name, ToText};
+use figures::text::{
+    Groups as PictureGroups,
+    translation::{Entries, entries, file},
 };
-use translation::{Entries, entries, file, translate};
+use phrases::Phrases;
+use std::{fmt, ops::Deref, rc::Rc, sync::LazyLock};
 
 /// A language of the page. It's cheap to copy, and two values are equal if they're the same language.
 #[derive(Clone, Copy)]
@@ -42,6 +37,7 @@ pub struct Language {
     /// The language code, as in `<html lang>`.
     pub code: &'static str,
     groups: Groups,
+
     /// Translations of [`RULES`].
     rules: Entries,
     /// Translations of what the engine says itself.
@@ -64,6 +60,7 @@ impl Words {
     pub const EN: Words = Words(&Language {
         code: "en",
         groups: Groups::EN,
+
         rules: Entries::new(),
         phrases: Phrases::EMPTY,
     });
@@ -78,10 +75,7 @@ impl Words {
 
     /// Reads a translation. It stays in memory until the page is closed.
     pub fn parse(code: &'static str, text: &'static str) -> Words {
-        let mut groups = Groups::EN;
-        for (name, words) in groups.words() {
-            translate(words, entries(file(text, name)));
-        }
+        let groups = Groups::parse(text);
         let rules = entries(file(text, "rules"));
         let phrases = Phrases::parse(file(text, "phrases"));
         Words(Box::leak(Box::new(Language { code, groups, rules, phrases })))
@@ -90,8 +84,14 @@ impl Words {
     /// Returns Chinese without loading it.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn chinese() -> Words {
-        static CHINESE: LazyLock<Words> = LazyLock::new(|| Words::parse("zh-Hans", Groups::ZH));
+        static CHINESE: LazyLock<Words> =
+            LazyLock::new(|| Words::parse("zh-Hans", chinese_files()));
         *CHINESE
+    }
+
+    /// Returns the words of the pictures.
+    pub fn pictures(self) -> figures::text::Words {
+        &self.0.groups
     }
 
     /// Says a text or a value of the engine in this language.
@@ -117,7 +117,7 @@ impl Words {
     /// Joins the names of members to a list.
     pub fn members(&self, all: &[Name]) -> String {
         let names: Vec<String> = all.iter().map(Name::to_string).collect();
-        names.join(self.inspect.comma)
+        names.join(self.rows.comma)
     }
 
     /// Returns the words of a rule, or empty ones if no rule has this name.
@@ -136,89 +136,16 @@ impl Words {
     }
 }
 
-/// A point or span of virtual time, short enough for a button: `840 µs`, `12.5 ms`, `3.207 s`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Span(pub Time);
-
-impl Display for Span {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0.us() {
-            us @ 0..1_000 => write!(f, "{us} µs"),
-            us @ 1_000..1_000_000 => write!(f, "{}.{} ms", us / 1000, us / 100 % 10),
-            us => write!(f, "{}.{:03} s", us / 1_000_000, us / 1000 % 1000),
-        }
-    }
+/// Writes the English words and rules in the form of a translation.
+pub fn template() -> String {
+    Groups::template() + &PictureGroups::template() + "=== rules\n" + RULES
 }
 
-/// A number of bytes, short enough for a table: `840 B`, `12.5 KiB`.
-pub fn size(bytes: u64) -> String {
-    match bytes {
-        0..1024 => format!("{bytes} B"),
-        1024..0x10_0000 => format!("{} KiB", tenths(bytes)),
-        _ => format!("{} MiB", tenths(bytes / 1024)),
-    }
-}
-
-/// Returns a 1024th of a number, with one digit after the point.
-fn tenths(number: u64) -> String {
-    format!("{}.{}", number / 1024, number % 1024 * 10 / 1024)
-}
-
-/// Joins names for a sentence: `n1, n2 and n5`.
-pub fn names(words: Words, members: &[MachineId]) -> String {
-    let names: Vec<String> = members.iter().map(MachineId::to_string).collect();
-    match names.split_last() {
-        Some((last, [])) => last.clone(),
-        Some((last, others)) => {
-            format!("{}{}{last}", others.join(words.inspect.comma), words.headline.and)
-        }
-        None => String::new(),
-    }
-}
-
-/// Returns a `Span` as text.
-pub fn span(time: Time) -> String {
-    Span(time).to_string()
-}
-
-/// Returns how long a request or a step took. Short times have decimals, because a local network needs less than a millisecond.
-pub fn latency(time: Time) -> String {
-    match time.us() {
-        us @ 1..1_000 => format!("0.{:02} ms", us / 10),
-        us @ 1_000..10_000 => format!("{}.{} ms", us / 1000, us % 1000 / 100),
-        us @ (0 | 10_000..1_000_000) => format!("{} ms", us / 1000),
-        _ => span(time),
-    }
-}
-
-/// Returns a time on an axis that begins at zero: `+480 ms`, `+1.3 s`.
-pub fn elapsed(time: Time) -> String {
-    match time.us() / 1000 {
-        0 => "0 s".into(),
-        ms @ 1..1000 => format!("+{ms} ms"),
-        ms => format!("+{}.{} s", ms / 1000, ms / 100 % 10),
-    }
-}
-
-/// Returns a number with commas between its thousands.
-pub fn grouped(number: usize) -> String {
-    if number < 1000 {
-        return number.to_string();
-    }
-    format!("{},{:03}", grouped(number / 1000), number % 1000)
-}
-
-/// A point of virtual time to the microsecond: `12.345 ms`, `1.574922 s`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Exact(pub Time);
-
-impl Display for Exact {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0.us() {
-            us @ 0..1_000_000 => write!(f, "{}.{:03} ms", us / 1000, us % 1000),
-            us => write!(f, "{}.{:06} s", us / 1_000_000, us % 1_000_000),
-        }
-    }
+/// Returns the Chinese files as the page loads them.
+#[cfg(not(target_arch = "wasm32"))]
+fn chinese_files() -> &'static str {
+    let [rules, phrases] = [include_str!("zh/rules.txt"), include_str!("zh/phrases.txt")];
+    [Groups::ZH, PictureGroups::ZH, "=== rules\n", rules, "=== phrases\n", phrases].concat().leak()
 }
 
 impl Deref for Words {
@@ -248,18 +175,16 @@ impl Default for Words {
 
 #[cfg(test)]
 mod tests {
-    use super::{Words, span};
-    use engine::base::Time;
+    use super::*;
+    use figures::text::translation::mismatches;
+
+    #[test]
+    fn chinese_has_the_same_keys_and_gaps_as_english() {
+        assert_eq!(mismatches(template().leak(), chinese_files()), [""; 0]);
+    }
 
     #[test]
     fn gaps_are_filled_by_name() {
         assert_eq!(Words::EN.page.members(5), "5 members");
-    }
-
-    #[test]
-    fn time_is_printed_in_a_fitting_unit() {
-        assert_eq!(span(Time(840)), "840 µs");
-        assert_eq!(span(Time(12_560)), "12.5 ms");
-        assert_eq!(span(Time(3_207_001)), "3.207 s");
     }
 }

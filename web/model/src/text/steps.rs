@@ -1,9 +1,7 @@
 //! Finds the words for a step. The headline, the trail and screen readers all use these.
 
 use super::Words;
-use crate::present::{
-    bidi::isolate_arguments, headline::change::ChangeKind, pictures::rows::store::FIRST_CHANGE,
-};
+use crate::present::headline::change::ChangeKind;
 use account::steps::{
     Discard, Rank, Step, StepKind,
     rounds::{Reason, Vote},
@@ -12,6 +10,7 @@ use engine::{
     base::{ClientId, MachineId},
     lab::script::{TERMINAL, syntax::token::pieces},
 };
+use figures::{read::store::FIRST_CHANGE, text::bidi::isolate_arguments};
 
 impl Words {
     /// Returns a step's title for the trail, its headline, and the longer sentence for a pause.

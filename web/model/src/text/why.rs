@@ -1,11 +1,15 @@
 //! Finds the words for the engine's values: what happened, and what is still pending.
 
-use super::{Exact, Words};
-use crate::present::{bidi, entry, tools::why::Happened};
+use super::Words;
+use crate::present::tools::why::Happened;
 use engine::{
     base::Time,
     lab::{insight::causes::Silence, script::syntax::print},
     sim::{Event, Loss, PacketKind, Peer},
+};
+use figures::{
+    read::entry::content as entry,
+    text::{Exact, bidi},
 };
 
 impl Words {

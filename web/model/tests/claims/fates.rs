@@ -3,7 +3,9 @@
 use super::{claim, variant};
 use crate::support::random_run::{BACKUP, recovery_line, runs, visitors_line};
 use account::{
+    Account,
     answer::{Answer, has_no_verdict},
+    cluster::frame,
     survey::recent_acts,
 };
 use engine::{
@@ -13,21 +15,20 @@ use engine::{
             fate::Fate,
             path::{Path, begun_at, follow},
         },
+        lesson::Figure,
         script::{Which, commands::path},
     },
     sim::Scenario,
 };
+use figures::{
+    options::Options,
+    read::{Capacity, Rows, Source, disks::Disks, reply::replies, request::Progress},
+    scene::Theme,
+};
 use model::{
-    present::{
-        cluster::frame,
-        headline::{Report, effect::WriteStatus},
-        pictures::{
-            handles::reply::replies,
-            parts::Disks,
-            rows::{Capacity, Rows, Source, request::Progress},
-        },
-    },
+    present::headline::{Report, effect::WriteStatus},
     state::lab::{Lab, terminal::scrollback::FIRST},
+    text::Words,
 };
 use std::collections::BTreeSet;
 
@@ -90,7 +91,10 @@ fn compare(lab: &Lab, write: &Path, seen: &mut BTreeSet<String>) {
     }
 
     let frame = frame(timeline);
-    let source = Source { lab: Some(lab), ..Source::new(timeline, &frame) };
+    let (figure, options) =
+        (Figure::default(), Options::new(Words::EN.pictures(), Theme::estimated()));
+    let account = Account { timeline, frame: &frame, playhead: Some(lab.playhead()) };
+    let source = Source::new(account, &figure, &options);
     let rows = Rows::read(&source, CAPACITY, &mut Disks::default());
     if let Some(request) = rows.requests().find(|it| it.began == write.id) {
         assert_eq!(request.is_doomed, is_lost(fate), "{printed}");

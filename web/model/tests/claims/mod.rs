@@ -9,13 +9,13 @@ use crate::support::{
     random_run::{at_moments_of_recovery, at_moments_of_run, runs},
     words::{ANY, EN, N1, N2, N3, N4, N5, fill_gap, has_phrase},
 };
+use account::cluster;
 use engine::{
     base::MachineId,
     sim::{Scenario, check::Property, timeline::Timeline},
 };
 use model::{
     present::{
-        cluster,
         headline::{
             self, Claim, Headline, Outcome, Report,
             answer::{Answer, Freshness},

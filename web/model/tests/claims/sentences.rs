@@ -2,7 +2,7 @@
 
 use super::{said, three, true_claim};
 use crate::support::words::{ANY, EN, N1, N2, N3, N4, fill_gap, has_phrase};
-use account::survey::servers;
+use account::survey::{leader, servers};
 use engine::{
     base::{MachineId, Name},
     etcd::server::RpcError,
@@ -17,12 +17,7 @@ use model::{
         },
         tools::because::Because,
     },
-    state::lab::{
-        Lab,
-        clock::wait::{Wait, leader},
-        composer::unused_lease,
-        terminal::scrollback::FIRST,
-    },
+    state::lab::{Lab, clock::wait::Wait, composer::unused_lease, terminal::scrollback::FIRST},
     text::Words,
 };
 

@@ -2,8 +2,9 @@
 
 use crate::support::tab::Tab;
 use engine::{base::MachineId, lab::script::parse, sim::MomentId};
+use figures::gesture::Verb;
 use model::state::{
-    lab::composer::{Composer, Verb},
+    lab::composer::Composer,
     msg::{GestureMsg, Msg},
 };
 

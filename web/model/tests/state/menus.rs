@@ -1,10 +1,10 @@
 //! A menu offers only what can work.
 
 use crate::support::{tab::Tab, words::EN};
+use account::cluster::frame;
 use engine::{base::MachineId, lab::script::Command};
 use model::{
     present::{
-        cluster::frame,
         headline::{change::ChangeKind, claim},
         menus::{ClusterAction, additions, faults, toggle_link_loss, toggle_slowness},
         prepared::Label,

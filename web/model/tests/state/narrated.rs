@@ -2,10 +2,7 @@
 
 use crate::support::{root, tab::Tab};
 use engine::lab::lesson::{Piece, Step};
-use model::{
-    present::pictures::parts::Omitted,
-    state::{lab::clock::pace::reading_ms, msg::LessonMsg},
-};
+use model::state::{lab::clock::pace::reading_ms, msg::LessonMsg};
 use std::fs;
 
 const TICK_MS: f64 = 100.0;
@@ -99,9 +96,9 @@ fn the_write_at_the_cut_off_leader_stays_there_and_is_dropped_without_an_ok() {
 #[test]
 fn a_command_of_your_own_brings_back_the_headlines_and_the_whole_picture() {
     let mut tab = Tab::open("lesson=two-minutes.2");
-    assert!(Omitted::on_stage(&tab.state).terms);
+    assert!(model::present::stage::omitted(&tab.state).terms);
 
     tab.type_line("crash n1");
     assert!(sentence(&tab).is_none() && tab.state.mode().card.is_shown);
-    assert!(Omitted::on_stage(&tab.state).is_empty());
+    assert!(model::present::stage::omitted(&tab.state).is_empty());
 }

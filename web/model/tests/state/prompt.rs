@@ -1,8 +1,9 @@
 //! *Run* sends what the state holds. Nothing is drawn between these messages.
 
 use crate::support::tab::Tab;
+use figures::gesture::Verb;
 use model::state::{
-    lab::{composer::Verb, terminal::scrollback::FIRST},
+    lab::terminal::scrollback::FIRST,
     msg::{GestureMsg, Msg},
 };
 

@@ -9,10 +9,11 @@ use engine::{
         script::{self, share::open, syntax::print},
     },
 };
+use figures::options::Selection;
 use model::state::{
     guide::Guide,
     lab::{
-        Lab, Selection,
+        Lab,
         clock::{playback::SPEEDS, wait::Wait},
         terminal::scrollback::FIRST,
     },

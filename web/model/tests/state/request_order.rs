@@ -4,18 +4,16 @@ use crate::support::{
     tab::Tab,
     words::{ANY, EN, has_phrase},
 };
-use account::{steps::StepKind, survey::recent_acts};
+use account::{cluster::frame, steps::StepKind, survey::recent_acts};
 use engine::{
     base::{MachineId, Time},
     lab::script::{self, syntax::print},
 };
+use figures::gesture::Verb;
 use model::{
-    present::{cluster::frame, deck, headline::claim},
+    present::{deck, headline::claim},
     state::{
-        lab::{
-            composer::{Composer, Verb},
-            terminal::scrollback::FIRST,
-        },
+        lab::{composer::Composer, terminal::scrollback::FIRST},
         msg::{GestureMsg, Msg},
     },
     text::Words,

@@ -1,10 +1,10 @@
 //! A restore says that it only wrote a directory, and its suggestion brings the keys back.
 
 use crate::support::{tab::Tab, words::EN};
+use account::cluster::frame;
 use engine::base::MachineId;
 use model::{
     present::{
-        cluster::frame,
         headline::claim,
         menus::ClusterAction,
         prepared::Label,

@@ -77,7 +77,7 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
         ] {
             tab.type_line(line);
             tab.wait(16_000.0);
-            let request = model::present::cluster::frame(tab.state.lab.timeline()).request;
+            let request = account::cluster::frame(tab.state.lab.timeline()).request;
             assert_eq!(request.map(|(_, member)| member), Some(MachineId(2)), "{line}");
             let terminal = tab.terminal();
             let [.., echo, answer] = &terminal[..] else { panic!("{terminal:?}") };

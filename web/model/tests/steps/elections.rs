@@ -7,7 +7,8 @@ use super::{
 use crate::support::words::EN;
 use account::steps::{StepKind, Zoom};
 use engine::{base::MachineId, etcd::raft::Role};
-use model::{present::pictures::rows::narration::Remark, state::msg::Msg, text::Words};
+use figures::read::narration::Remark;
+use model::{state::msg::Msg, text::Words};
 
 #[test]
 fn the_trail_only_turns_to_another_contender_after_a_verdict_or_if_that_one_is_ahead() {

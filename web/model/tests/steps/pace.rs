@@ -4,16 +4,13 @@ use crate::support::{
     tab::Tab,
     words::{EN, N1, N4, fill_gap, has_phrase},
 };
-use account::steps::StepKind;
+use account::{cluster::frame, steps::StepKind};
 use engine::{
     base::{MachineId, Time},
     lab::script,
 };
 use model::{
-    present::{
-        cluster::frame,
-        headline::{claim, request::Asked},
-    },
+    present::headline::{claim, request::Asked},
     state::{
         lab::clock::{
             playback::{AUTO, EVERY_STEP, SPEEDS, Speed},

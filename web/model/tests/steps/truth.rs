@@ -5,6 +5,7 @@ use crate::support::{
     words::{EN, N1, N2, N4, fill_gap, has_phrase},
 };
 use account::{
+    cluster::frame,
     steps::{
         Discard, Rank, Step, StepKind, Zoom,
         rounds::{Decision, Reason, RoundLog, Vote},
@@ -26,7 +27,7 @@ use engine::{
     },
 };
 use model::{
-    present::{cluster::frame, headline::claim},
+    present::headline::claim,
     state::lab::{Lab, newest},
     text::Words,
 };

@@ -5,17 +5,19 @@ use crate::support::{
     tab::Tab,
     words::{EN, N1, N4, fill_gap},
 };
-use account::steps::{StepKind, Turn, Zoom};
-use engine::base::MachineId;
+use account::{
+    Account,
+    cluster::frame,
+    steps::{StepKind, Turn, Zoom},
+};
+use engine::{base::MachineId, lab::lesson::Figure};
+use figures::{
+    options::{Opened, Options},
+    read::{Capacity, Row, Rows, Source, disks::Disks, narration::Remark, turn::Reveal},
+    scene::Theme,
+};
 use model::{
-    present::{
-        cluster::frame,
-        headline::{change::ChangeKind, claim},
-        pictures::{
-            parts::Disks,
-            rows::{Capacity, Opened, Row, Rows, Source, narration::Remark, turn::Reveal},
-        },
-    },
+    present::headline::{change::ChangeKind, claim},
     state::msg::{LessonMsg, Msg},
     text::Words,
 };
@@ -29,7 +31,11 @@ const CAPACITY: Capacity = Capacity { indexes: 6, revisions: 6, fold_step: 1, ha
 pub(super) fn rows(tab: &Tab, member: MachineId) -> Rows {
     let (lab, frame) = (&tab.state.lab, frame(tab.state.lab.timeline()));
     let opened = Some(Opened { member, story: None, prefers_cards: false });
-    let source = Source { lab: Some(lab), opened, ..Source::new(lab.timeline(), &frame) };
+    let options = Options { opened, ..Options::new(Words::EN.pictures(), Theme::estimated()) };
+    let account =
+        Account { timeline: lab.timeline(), frame: &frame, playhead: Some(lab.playhead()) };
+    let figure = Figure::default();
+    let source = Source::new(account, &figure, &options);
     Rows::read(&source, CAPACITY, &mut Disks::default())
 }
 

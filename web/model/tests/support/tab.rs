@@ -4,12 +4,13 @@ use engine::{
     base::{MachineId, Rng, Text},
     lab::lesson::Lesson,
 };
+use figures::options::Selection;
 use model::{
     present::deck,
     state::{
         State,
         address::TWO_MINUTES,
-        lab::{Selection, terminal::scrollback::FIRST},
+        lab::terminal::scrollback::FIRST,
         learn::{LearnMsg, library, topics::Example},
         lesson::session::LessonSession,
         msg::{LessonMsg, Msg},

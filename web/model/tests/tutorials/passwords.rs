@@ -3,11 +3,9 @@
 use super::{actions, enter, start};
 use crate::support::tab::Tab;
 use engine::{base::MachineId, lab::script::syntax::print};
+use figures::gesture::Verb;
 use model::state::{
-    lab::{
-        composer::Verb,
-        terminal::scrollback::{Awaited, FIRST},
-    },
+    lab::terminal::scrollback::{Awaited, FIRST},
     msg::{GestureMsg, Msg},
 };
 

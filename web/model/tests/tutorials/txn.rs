@@ -2,8 +2,9 @@
 
 use super::{actions, enter, start, store};
 use crate::support::tab::Tab;
+use figures::gesture::Verb;
 use model::state::{
-    lab::{composer::Verb, terminal::scrollback::FIRST},
+    lab::terminal::scrollback::FIRST,
     msg::{GestureMsg, Msg},
 };
 

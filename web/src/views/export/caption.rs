@@ -2,16 +2,16 @@
 
 use crate::views::{lesson::quotes, story};
 use engine::lab::lesson::Piece;
-use model::{
-    present::{
-        bidi::{begins_leftward, isolate_arguments},
-        entry::short,
-        quote::Quote,
-    },
+use figures::{
+    read::entry::content::short,
     scene::{
         Anchor, Element, ElementKind, Font, Hue, Id, Layer, Rect, Scene, TYPE_SIZE, Text, Theme,
         Tone,
     },
+    text::bidi::{begins_leftward, isolate_arguments},
+};
+use model::{
+    present::quote::Quote,
     state::{State, lesson::session::LessonSession},
     text::Words,
 };

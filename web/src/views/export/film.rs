@@ -5,10 +5,8 @@ use crate::views::{
     figure::FigurePainter,
     pictures::pace::{Pacer, Playing, Screen},
 };
-use model::{
-    scene::{Clock, Pace, Scene, Transition},
-    state::{export::Slideshow, lab::clock::pace::reading_ms, ui::level::Level},
-};
+use figures::scene::{Clock, Pace, Scene, Transition};
+use model::state::{export::Slideshow, lab::clock::pace::reading_ms, ui::level::Level};
 use std::rc::Rc;
 
 const FRAME_MS: f64 = 80.0;

@@ -11,10 +11,8 @@ use crate::{
         },
     },
 };
-use model::{
-    scene::{Clock, Element, ElementKind, Rect, Scene, Shape, Style, Theme, Transition},
-    state::{State, ui::level::Level},
-};
+use figures::scene::{Clock, Element, ElementKind, Rect, Scene, Shape, Style, Theme, Transition};
+use model::state::{State, ui::level::Level};
 
 pub const SLIDE_PIXELS: (u16, u16) = (1280, 720);
 

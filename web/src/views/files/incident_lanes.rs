@@ -9,7 +9,7 @@ use engine::{
         insight::{journal::Level, spans::MemberState},
     },
 };
-use model::scene::term_class;
+use figures::scene::term_class;
 use yew::prelude::*;
 
 /// The time that the lanes show.

@@ -9,20 +9,21 @@ use crate::ui::{
     send,
     table::{Column, scrolling},
 };
+use account::cluster::frame::Frame;
 use engine::{
     base::{MachineId, quote::lossy},
     etcd::data_dir::{Comparison, Database, Key, Log, Report, SegmentLine, Start},
     sim::ClientId,
 };
+use figures::text::size;
 use model::{
-    present::cluster::frame::Frame,
     state::{
         files::{FileHome, FilesMsg, Progress},
         learn::LearnMsg,
         msg::Msg,
         ui::notice::Refusal,
     },
-    text::{Words, size},
+    text::Words,
 };
 use yew::prelude::*;
 

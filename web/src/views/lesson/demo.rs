@@ -2,14 +2,13 @@
 //! mends it, a click on a member crashes or restarts it.
 
 use crate::{
-    browser::dom,
+    browser::{dom, measure},
     ui::translatable,
-    views::pictures::{
-        pace::Playing,
-        player::Player,
-        ring::{self, RingOptions},
-        stage::other_ring,
-    },
+    views::pictures::{pace::Playing, player::Player, stage::other_ring},
+};
+use account::cluster::{
+    self,
+    frame::{Frame, Role},
 };
 use engine::{
     lab::{
@@ -18,20 +17,14 @@ use engine::{
     },
     sim::Action,
 };
+use figures::{
+    layouts::ring,
+    options::{Options, Selection},
+    read::disks::Disks,
+};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use model::{
-    present::{
-        cluster::{
-            self,
-            frame::{Frame, Role},
-        },
-        pictures::parts::Disks,
-    },
-    scene::Rect,
-    state::lab::{Lab, Selection},
-    text::Words,
-};
+use model::{state::lab::Lab, text::Words};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, prelude::Closure};
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
@@ -117,14 +110,13 @@ impl Component for Demo {
     fn view(&self, ctx: &Context<Demo>) -> Html {
         let words = ctx.props().words;
         let picture = self.figure.as_ref().map(|Figure { lab, frame, disks }| {
-            let options = RingOptions { is_miniature: true, ..RingOptions::default() };
-            let stage = Rect::from_size(SIZE.0, SIZE.1);
+            let options =
+                Options { is_miniature: true, ..Options::new(words.pictures(), measure::theme()) };
             let scene = other_ring(
-                words,
                 lab.timeline(),
                 frame,
-                stage,
-                options,
+                SIZE,
+                &options,
                 disks.borrow_mut().of_record(lab.record_id),
             );
             let Playing { scene, pace, timing, .. } = Playing::new(scene, lab);

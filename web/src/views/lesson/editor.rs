@@ -10,22 +10,20 @@ use crate::{
 };
 use account::Part;
 use engine::base::MachineId;
+use figures::{options::Selection, read::entry::content::short};
 use model::{
-    present::entry::short,
     state::{
         State,
         demo::{
             DeckMsg,
             deck::{Deck, Slide},
         },
-        lab::Selection,
         msg::{LessonMsg, Msg},
         ui::level::Level,
     },
     text::Words,
 };
-use std::ops::RangeInclusive;
-use std::{collections::BTreeSet, rc::Rc};
+use std::{collections::BTreeSet, ops::RangeInclusive, rc::Rc};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 //! Lights up the meaning of a term on the stage: a member, a message, or the part of a member that shows it.
 
 use crate::browser::dom;
-use model::{scene::pet, state::ui::level::MapPart};
+use figures::read::entry::label::pet;
+use model::state::ui::level::MapPart;
 use web_sys::{Element, Event};
 use yew::{Callback, TargetCast};
 

@@ -3,6 +3,7 @@
 
 use super::light;
 use crate::{ui::prose::code, views::pictures::player::face_url};
+use account::cluster::frame::{MemberView, Role};
 use engine::{
     base::MachineId,
     etcd::etcdctl::parse::value::node,
@@ -11,14 +12,10 @@ use engine::{
         script::syntax::parse::parse_for_any,
     },
 };
+use figures::{omitted::Omitted, options::Selection, read::entry::label::pet, scene::term_class};
 use model::{
-    present::{
-        cluster::frame::{MemberView, Role},
-        pictures::parts::Omitted,
-    },
-    scene::{pet, term_class},
     state::{
-        lab::{Selection, terminal::scrollback::FIRST},
+        lab::terminal::scrollback::FIRST,
         msg::{LessonMsg, Msg},
     },
     text::Words,

@@ -3,10 +3,11 @@
 use super::pieces::still;
 use crate::views::timeline::step_translate;
 use engine::base::Time;
+use figures::text::elapsed;
 use model::{
     present::time_axis::{Milestone, TimeAxis},
     state::State,
-    text::{Words, elapsed},
+    text::Words,
 };
 use yew::prelude::*;
 

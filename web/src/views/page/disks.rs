@@ -4,16 +4,13 @@ use crate::{
     ui::{send, translatable},
     views::page::view::View,
 };
+use account::cluster::frame::{Role, Standing};
 use engine::{
     base::{MachineId, Time},
     lab::script::Command,
     sim::{Action, DiskFile, Failpoint},
 };
-use model::{
-    present::cluster::frame::{Role, Standing},
-    state::msg::Msg,
-    text::Words,
-};
+use model::{state::msg::Msg, text::Words};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

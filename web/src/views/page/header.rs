@@ -14,13 +14,14 @@ use crate::{
     },
     views::pictures::stage::shown_level,
 };
+use account::cluster::sides;
 use engine::{
     base::{MachineId, Release},
     lab::{insight::rehearsal::Setup, script::Command},
     sim::Action,
 };
 use model::{
-    present::{menus, pictures::handles::sides, prepared::PreparedCommand, suggest::restarts},
+    present::{menus, prepared::PreparedCommand, suggest::restarts},
     state::{
         learn::LearnMsg,
         msg::{GestureMsg, LessonMsg, Msg},

@@ -60,10 +60,7 @@ use crate::{
         tools::versions::ladder,
     },
 };
-use model::{
-    present::pictures::parts::Omitted,
-    state::{msg::Msg, story::cursor::StoryCursor, ui::level::Level},
-};
+use model::state::{msg::Msg, story::cursor::StoryCursor, ui::level::Level};
 use yew::prelude::*;
 
 /// The elements that the application reads sizes from.
@@ -198,7 +195,8 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
     let View { words, state, ui, ref frame, .. } = *view;
     let story = if view.mode.plot.is_some() { view.mode.story } else { None };
     // their crowns stand for terms
-    let landmarks = if Omitted::on_stage(state).terms { &[] } else { state.lab.steps().all() };
+    let landmarks =
+        if model::present::stage::omitted(state).terms { &[] } else { state.lab.steps().all() };
     html! {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
             zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}

@@ -7,8 +7,8 @@ use crate::ui::{
     translatable,
 };
 use engine::{base::Bytes, lab::script::study::Question, sim::check::Property};
+use figures::read::entry::label;
 use model::{
-    present::pictures::parts::label,
     state::{
         State,
         msg::Msg,

@@ -9,6 +9,7 @@ use crate::{
     views::{learn, page::view::View, pictures::lanes::compare_reads},
 };
 use engine::{base::MachineId, lab::lesson::course::FIRST_LESSON};
+use figures::{gesture::Verb, text::names};
 use model::{
     present::{
         experiment,
@@ -19,11 +20,10 @@ use model::{
     },
     stable_sort::Order,
     state::{
-        lab::{composer::Verb, experiment::Shortcut},
+        lab::experiment::Shortcut,
         msg::{GestureMsg, LessonMsg, Msg},
         ui::level::Level,
     },
-    text::names,
 };
 use yew::prelude::*;
 
@@ -116,7 +116,7 @@ fn after_restore(view: &View, on: &Callback<Msg>) -> Option<Html> {
     }
 
     let start = start_from_backup(lab.timeline(), view.state.endpoint())?;
-    let (text, members) = (&view.words.disks, names(view.words, &start.members));
+    let (text, members) = (&view.words.disks, names(view.words.pictures(), &start.members));
     let label = if start.stops_others {
         text.stop_others_and_start(&members)
     } else {

@@ -6,8 +6,8 @@ use crate::{
     views::page::view::View,
 };
 use engine::lab::script::share::{RunSummary, open::Drift};
+use figures::{read::entry::content::short, text::grouped};
 use model::{
-    present::entry::short,
     state::{
         demo::deck::CAPTION_MAX,
         msg::{LiveMsg, Msg},
@@ -16,7 +16,7 @@ use model::{
             notice::{ExportError, Flaw, Notice, Noticed, Source, Torn},
         },
     },
-    text::{Words, grouped},
+    text::Words,
 };
 use yew::prelude::*;
 

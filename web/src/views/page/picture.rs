@@ -2,7 +2,8 @@
 
 use super::{pointed, twin, view::View};
 use crate::views::pictures::menus;
-use model::state::{lab::Selection, msg::Msg, ui::level::Level};
+use figures::options::Selection;
+use model::state::{msg::Msg, ui::level::Level};
 use yew::prelude::*;
 
 /// The ring's frame, with the buttons for what's selected in it.

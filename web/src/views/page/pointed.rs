@@ -9,7 +9,7 @@ use crate::{
         popover::Popover,
         send,
     },
-    views::pictures::parts::content,
+    views::pictures::content,
 };
 use account::survey::{foremost, new_client, renewer, servers};
 use engine::{
@@ -17,17 +17,21 @@ use engine::{
     lab::script::{self, Command, TERMINAL},
     sim::{Action, Client, Outstanding, World, timeline::Timeline},
 };
-use model::{
-    present::{entry::EntryContent, pictures::handles::subject},
+use figures::{
+    gesture::{
+        Verb,
+        pointed::{Form, Pointed, Subject},
+        subject,
+    },
+    read::entry::content::EntryContent,
     scene::{Axis, ElementKind, Id},
+};
+use model::{
     state::{
-        lab::composer::{Composer, Verb},
+        lab::composer::Composer,
         msg::{GestureMsg, Msg},
         story::stories::StoryId,
-        ui::{
-            level::Level,
-            pointed::{Form, Pointed, Subject},
-        },
+        ui::level::Level,
     },
     text::Words,
 };

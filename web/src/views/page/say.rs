@@ -5,19 +5,16 @@ use crate::{
     ui::send,
     views::{page::view::View, story::sentence},
 };
-use account::survey::recent_acts;
+use account::{Motion, survey::recent_acts};
 use engine::sim::Action;
+use figures::{read::intent::has_load, text::Span};
 use model::{
-    present::{
-        headline::{Headline, Report, change::ChangeKind},
-        pictures::ring::has_load,
-    },
+    present::headline::{Headline, Report, change::ChangeKind},
     state::{
-        lab::clock::pace::Motion,
         msg::Msg,
         ui::level::{Level, Tool},
     },
-    text::{Span, headline::Sentences},
+    text::headline::Sentences,
 };
 use yew::prelude::*;
 

@@ -9,16 +9,15 @@ use crate::views::{
     figure::FigurePainter,
     pictures::{
         pace::{Pacer, Playing, Screen},
-        ring::RingOptions,
         stage::other_ring,
     },
 };
-use model::{
-    present::{headline::Subject, pictures::parts::Disks},
+use figures::{
+    options::Options,
+    read::disks::Disks,
     scene::{Element, Point, Rect, Scene},
-    state::ui::level::Level,
-    text::headline::Sentences,
 };
+use model::{present::headline::Subject, state::ui::level::Level, text::headline::Sentences};
 
 /// `subjects` is what the headline names.
 pub(super) fn of_stage(view: &View, subjects: Vec<Subject>, mut painter: FigurePainter) -> Slide {
@@ -67,11 +66,10 @@ fn two_rings(
 
     let mut yours = painter.members(state, half.size());
     let mut other = other_ring(
-        *words,
         &run.timeline,
         &twin.frame,
-        half,
-        RingOptions::default(),
+        half.size(),
+        &Options::new(words.pictures(), painter.theme),
         &mut Disks::default(),
     );
     yours.freeze();

@@ -25,14 +25,11 @@ use crate::{
     },
 };
 use account::Part;
-use engine::base::SmallSet;
-use engine::{etcd::server::Request, lab::script::complete};
+use engine::{base::SmallSet, etcd::server::Request, lab::script::complete};
+use figures::{gesture::Verb, read::disks::Disks};
 use model::{
     present::{
-        pictures::{
-            closeup::offers::offers,
-            parts::{Disks, Omitted},
-        },
+        pictures::closeup::offers::offers,
         prepared::PreparedCommand,
         requests::{List, Page, Requests},
         tools::{
@@ -42,7 +39,7 @@ use model::{
     },
     state::{
         State,
-        lab::{Lab, composer::Verb},
+        lab::Lab,
         mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
         ui::{
@@ -295,7 +292,7 @@ impl Slots {
             words,
             part,
             member,
-            omitted: Omitted::on_stage(state),
+            omitted: model::present::stage::omitted(state),
             has_txn: matches!(focus.request, Some(Request::Txn(_))) || state.verb() == Verb::Txn,
             percent,
             has_tabs: !view.mode.has_text(),

@@ -1,9 +1,10 @@
 //! The second stage, the names of both runs, and their first difference.
 
 use crate::{
+    browser::measure,
     ui::{icon, send},
     views::{
-        pictures::{pace::Playing, player::Player, ring::RingOptions, stage::other_ring},
+        pictures::{pace::Playing, player::Player, stage::other_ring},
         timeline::name,
     },
 };
@@ -14,12 +15,12 @@ use engine::{
         script::{Command, WhatIf},
     },
 };
+use figures::{options::Options, read::disks::Disks, text::Span};
 use model::{
     explain,
-    present::{branches::TwinView, pictures::parts::Disks},
-    scene::Rect,
+    present::branches::TwinView,
     state::{State, msg::Msg},
-    text::{Span, Words},
+    text::Words,
 };
 use yew::prelude::*;
 
@@ -32,15 +33,9 @@ pub(super) fn beside(
     let text = &words.what_if;
     let picture = lab.session.twin.as_ref().map(|run| {
         // the second stage has the same room as the first, so the members sit in the same places
-        let stage = Rect::from_size(ui.room.width as i32, ui.room.height as i32);
-        let scene = other_ring(
-            words,
-            &run.timeline,
-            &twin.frame,
-            stage,
-            RingOptions::default(),
-            &mut Disks::default(),
-        );
+        let size = (ui.room.width as i32, ui.room.height as i32);
+        let options = Options::new(words.pictures(), measure::theme());
+        let scene = other_ring(&run.timeline, &twin.frame, size, &options, &mut Disks::default());
         let Playing { scene, pace, timing, .. } = Playing::new(scene, lab);
         html! { <Player {scene} name={words.stage.title} {pace} {timing} /> }
     });

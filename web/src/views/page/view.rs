@@ -2,26 +2,24 @@
 
 use crate::views::files::Opened;
 use account::{
-    Part,
+    Motion, Part,
+    cluster::frame::Frame,
     steps::Step,
     survey::{needs_login, recent_acts},
 };
 use engine::sim::{MomentId, check::Violation};
+use figures::options::{HandleVisibility, Selection};
 use model::{
     present::{
         branches::{BranchesView, TwinView},
-        cluster::frame::Frame,
         headline::Claim,
         tools::{because::Because, versions::VersionsView},
     },
     state::{
         State,
-        lab::{
-            Selection,
-            clock::{pace::Motion, playback::Playback, wait::Wait},
-        },
+        lab::clock::{playback::Playback, wait::Wait},
         learn::example::ExampleView,
-        mode::{HandleVisibility, PageMode},
+        mode::PageMode,
         storage::runs::EarlierRun,
         ui::{UiState, level::Level, panes::Width},
     },

@@ -1,19 +1,17 @@
 //! The dialog that explains every symbol of the picture.
 
-use crate::views::pictures::{
-    handles::{self, CLOCK, PLUG, SCISSORS},
-    parts::{member::body, sign::sign},
-    player::symbol,
+use crate::views::pictures::player::symbol;
+use account::cluster::{
+    frame::{MemberView, Role},
+    message::Class,
 };
 use engine::etcd::raft::message::MessageType;
-use model::{
-    present::cluster::{
-        frame::{MemberView, Role},
-        message::Class,
-    },
+use figures::{
+    handles::{self, CLOCK, PLUG, SCISSORS},
     scene::{Element, ElementKind, Font, Hue, Point, Rect, Shape, Style, Tone},
-    text::Words,
+    widgets::{member::body, sign::sign},
 };
+use model::text::Words;
 use yew::prelude::*;
 
 /// In the order in which a newcomer meets them, each with its name in the protocol.

@@ -34,19 +34,15 @@
 //! Sizes come from `Theme`, which measures text with the browser, or with a table in tests and on
 //! paper. So only playing needs a browser. The charts of metrics and odds aren't scenes.
 
-pub mod handles;
+pub mod content;
+pub mod details;
 pub mod inside;
 pub mod lanes;
 pub mod legend;
-pub mod members;
 pub mod menus;
 pub mod modules;
 pub mod pace;
-pub mod parts;
 pub mod player;
 pub mod programs;
-pub mod ring;
-pub mod roles;
-pub mod rows;
 pub mod spotlight;
 pub mod stage;

@@ -4,17 +4,20 @@ use crate::{
     browser::dom,
     views::pictures::{player::Timing, spotlight},
 };
-use account::steps::{StepKind, shown_trip};
+use account::{
+    Motion,
+    steps::{StepKind, shown_trip},
+};
 use engine::sim::MomentId;
-use model::{
-    present::{
-        headline::Subject,
-        pictures::{highlight::Highlight, parts::Omitted, rows::is_flood},
-    },
+use figures::{
+    read::is_flood,
     scene::{Element, ElementKind, Flight, Inner, Pace, Rect, Scene},
+};
+use model::{
+    present::{headline::Subject, pictures::highlight::Highlight},
     state::{
         State,
-        lab::{Lab, clock::pace::Motion},
+        lab::Lab,
         ui::{Sight, level::Level},
     },
     text::Words,
@@ -155,7 +158,7 @@ impl Pacer {
             spotlight::add(words, &mut scene, &highlight, lab.timeline().world());
         }
         spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
-        let omitted = Omitted::on_stage(state);
+        let omitted = model::present::stage::omitted(state);
         scene.recolor_terms(|term| omitted.color_of(term));
         // in the lanes, a message's place is its time
         if matches!(ui.level, Level::Cluster | Level::Rows | Level::Member)

@@ -6,17 +6,20 @@ use engine::{
     lab::script::{Clause, clause::Figure},
     sim::{Peer, World},
 };
+use figures::{
+    read::{entry::label::mentions, inside::watchers::Cursor},
+    scene::{
+        Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
+        Ring, Scene, Shape, StorePart, Style, Tone,
+    },
+};
 use model::{
     present::{
         headline::{
             Subject,
             watcher::{Watcher, WatcherState},
         },
-        pictures::{highlight::Highlight, inside::watchers::Cursor, parts::label::mentions},
-    },
-    scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Font, HandleId, Hue, Id, Inner, Layer, Point,
-        Ring, Scene, Shape, StorePart, Style, Tone,
+        pictures::highlight::Highlight,
     },
     stable_sort::Order,
     text::Words,

@@ -7,18 +7,18 @@ use crate::{
         prose::in_order,
         send, set, translatable,
     },
-    views::pictures::parts::content::answer_text,
 };
 use account::answer::{Answer, ReadResult};
 use engine::sim::{MomentId, Peer};
+use figures::{
+    read::entry::content as entry,
+    text::{answer_text, grouped, latency},
+};
 use gloo_timers::callback::Timeout;
 use model::{
-    present::{
-        entry,
-        requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row, TEXT_MAX},
-    },
+    present::requests::{Fold, Item, List, Outcome, PAGE_ROWS, Page, Row, TEXT_MAX},
     state::msg::Msg,
-    text::{Words, grouped, latency},
+    text::Words,
 };
 use yew::prelude::*;
 
@@ -153,7 +153,7 @@ fn RequestRow(RowProps { row, words, on }: &RowProps) -> Html {
         }
         Outcome::Events { count, is_over: false } => ("", text.watching(*count)),
         Outcome::Events { count, is_over: true } => ("", text.watched(*count)),
-        Outcome::Answered(answer) => ("", answer_text(*words, answer)),
+        Outcome::Answered(answer) => ("", answer_text(words.pictures(), answer)),
     };
     translatable(html! {
         <li class={classes!("request-row", class)}>

@@ -19,6 +19,7 @@ use engine::{
     lab::script::{Command, WhatIf},
     sim::MomentId,
 };
+use figures::text::{Span, span};
 use model::{
     state::{
         lab::clock::{
@@ -28,7 +29,7 @@ use model::{
         msg::{GestureMsg, Msg},
         ui::panes::Width,
     },
-    text::{Span, Words, span},
+    text::Words,
 };
 use scrubber::Scrubber;
 use std::rc::Rc;

@@ -3,10 +3,11 @@
 use crate::ui::{send, translatable};
 use account::steps::{Step, StepKind};
 use engine::{base::Time, sim::MomentId};
+use figures::text::Span;
 use model::{
     stable_sort::Order,
     state::{msg::Msg, ui::panes::Width},
-    text::{Span, Words},
+    text::Words,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,7 +65,7 @@ fn Ticks(props: &TicksProps) -> Html {
         let part = f64::from(mark.moment) / head * 100.0;
         let class = CLASSES[rank(mark)];
         let hue = if let StepKind::Elected { term, .. } = mark.kind {
-            model::scene::term_class(term)
+            figures::scene::term_class(term)
         } else {
             ""
         };

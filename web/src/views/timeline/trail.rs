@@ -3,7 +3,6 @@
 use crate::ui::{icon, send, translatable};
 use account::steps::{Rank, Step, StepKind};
 use model::{
-    present::pictures::parts::Omitted,
     state::{
         State,
         msg::{Msg, StoryMsg},
@@ -57,7 +56,7 @@ impl Trail {
         let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
         let began = lab.steps().of_action(cursor)[0].moment;
         let past = lab.nearby_steps().earlier().take_while(|step| step.moment >= began);
-        let omitted = Omitted::on_stage(state);
+        let omitted = model::present::stage::omitted(state);
         let is_plain =
             |step: &Step| omitted.indexes && matches!(step.kind, StepKind::Appended { .. });
         let is_named = |step: &&Step| is_plain(step) || !omitted.hides(&step.kind);

@@ -8,10 +8,11 @@ use engine::{
     lab::insight::monitor::{Alert, AlertRule},
     sim::MomentId,
 };
+use figures::text::Span;
 use model::{
     present::tools::alerts::{AlarmRow, AlertsView, RuleRow},
     state::msg::Msg,
-    text::{Span, Words},
+    text::Words,
 };
 use yew::prelude::*;
 

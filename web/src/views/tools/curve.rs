@@ -11,7 +11,8 @@ use engine::{
     lab::script::study::TurningPoint,
     sim::MomentId,
 };
-use model::{explain, present::tools::odds::OddsView, state::msg::Msg, text::span};
+use figures::text::span;
+use model::{explain, present::tools::odds::OddsView, state::msg::Msg};
 use yew::prelude::*;
 
 type Point = (MomentId, Time, u64);

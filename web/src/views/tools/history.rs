@@ -7,9 +7,9 @@ use crate::{
     views::pictures::{lanes::history, player::Player},
 };
 use engine::sim::history::brief;
+use figures::scene::Id;
 use model::{
     present::tools::history::{HistoryView, Overall},
-    scene::Id,
     state::{msg::Msg, ui::options::Options},
     text::Words,
 };

@@ -6,9 +6,10 @@ use crate::ui::{
     prose::in_order,
     send, translatable,
 };
+use account::cluster::frame::Role;
 use engine::lab::script::{Clause, Command, WhatIf};
 use model::{
-    present::{cluster::frame::Role, tools::inspect::Header},
+    present::tools::inspect::Header,
     state::{
         lab::terminal::scrollback::FIRST,
         msg::Msg,

@@ -10,17 +10,17 @@ use engine::lab::{
     insight::journal::{Level, form::Form},
     script::Clause,
 };
+use figures::{
+    read::entry::content::short,
+    text::{Span, span},
+};
 use model::{
-    present::{
-        entry::short,
-        tools::journal::{JournalLine, JournalView, worst},
-    },
+    present::tools::journal::{JournalLine, JournalView, worst},
     state::{
         learn::LearnMsg,
         msg::{Keep, Msg},
         ui::options::{JournalOptions, Options},
     },
-    text::{Span, span},
 };
 use wasm_bindgen::JsCast;
 use yew::prelude::*;

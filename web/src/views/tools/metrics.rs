@@ -2,10 +2,11 @@
 
 use super::{PanelProps, Seen, alerts, metrics_chart::Plot};
 use crate::ui::{send, table::scrolling, translatable};
+use figures::text::{Span, span};
 use model::{
     present::tools::metrics::{Chart, Measure, MetricsView},
     state::ui::options::{Options, Stretch},
-    text::{Span, Words, span},
+    text::Words,
 };
 use yew::prelude::*;
 

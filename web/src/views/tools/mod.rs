@@ -26,7 +26,10 @@ mod users;
 pub mod versions;
 mod why;
 
-use account::steps::Step;
+use account::{
+    cluster::frame::{Frame, MemberView},
+    steps::Step,
+};
 pub(crate) use ask::answer;
 use engine::{
     base::{MachineId, NOWHERE},
@@ -36,20 +39,17 @@ use engine::{
 pub use inspector::{Inspector, InspectorProps, begun};
 use inspector::{breakpoint_button, command_button, window};
 use model::{
-    present::{
-        cluster::frame::{Frame, MemberView},
-        tools::{
-            alerts::AlertsView,
-            because::Because,
-            history::HistoryView,
-            inspect::Read,
-            journal::JournalView,
-            metrics::MetricsView,
-            odds::OddsView,
-            users::UsersView,
-            versions::VersionsView,
-            why::{WhyView, around, explained},
-        },
+    present::tools::{
+        alerts::AlertsView,
+        because::Because,
+        history::HistoryView,
+        inspect::Read,
+        journal::JournalView,
+        metrics::MetricsView,
+        odds::OddsView,
+        users::UsersView,
+        versions::VersionsView,
+        why::{WhyView, around, explained},
     },
     state::{
         msg::Msg,
@@ -220,7 +220,7 @@ mod tests {
         let _ = lab.run_to_end("run until leader; run 1s");
         let _ = lab.run_to_end(lines);
         let (frame, steps, timeline) =
-            (model::present::cluster::frame(lab.timeline()), lab.steps(), lab.timeline());
+            (account::cluster::frame(lab.timeline()), lab.steps(), lab.timeline());
         let member = frame.leader().expect("there is a leader");
         let machine = timeline.world().machine(member.id).expect("it's a member");
         let read = &RefCell::default();

@@ -3,13 +3,14 @@
 use super::{PanelProps, Seen, curve};
 use crate::ui::{prose::in_order, send, translatable};
 use engine::{lab::script::study::Bar, sim::MomentId};
+use figures::text::{Span, span};
 use model::{
     present::tools::odds::{Finding, OddsView, Smallest, StudyView},
     state::{
         address::link::to_fragment, lab::terminal::scrollback::FIRST, msg::Msg,
         ui::options::Options,
     },
-    text::{Span, Words, span},
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -14,11 +14,11 @@ use engine::{
     lab::{insight::upgrade::MemberRelease, script::Command},
     sim::{Action, Replacement},
 };
+use figures::{scene::term_class, text::names};
 use model::{
     present::tools::versions::{Trouble, VersionsView},
-    scene::term_class,
     state::msg::Msg,
-    text::{Words, names},
+    text::Words,
 };
 use yew::prelude::*;
 
@@ -123,7 +123,7 @@ fn circle(words: Words, member: &MemberRelease) -> Html {
     html! {
         <div class={classes!("holder", class)} data-member={member.id.to_string()}>
             if !member.wrong_rows.is_empty() && member.refused.is_none() {
-                <small class="wrong-rows">{ text.wrong_rows(&names(words, &member.wrong_rows)) }</small>
+                <small class="wrong-rows">{ text.wrong_rows(&names(words.pictures(), &member.wrong_rows)) }</small>
             }
             <span>{ state }</span>
             <b translate="no">

@@ -4,7 +4,7 @@
 use super::{PanelProps, Seen, breakpoint_button};
 use crate::{
     ui::{icon, prose, send, translatable},
-    views::pictures::parts::content,
+    views::pictures::content,
 };
 use account::steps::Step;
 use engine::{
@@ -15,21 +15,22 @@ use engine::{
     },
     sim::Peer,
 };
+use figures::{
+    read::entry::{content as entry, content::EntryContent},
+    text::Exact,
+};
 use model::{
     explain::{
         Decision,
         compare::{Compared, Value},
         rule::Source,
     },
-    present::{
-        entry::{self, EntryContent},
-        tools::{
-            because::{Because, Principle},
-            why::{Cause, WhyView},
-        },
+    present::tools::{
+        because::{Because, Principle},
+        why::{Cause, WhyView},
     },
     state::{msg::Msg, ui::options::Options},
-    text::{Exact, Words},
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -5,10 +5,7 @@ mod wait;
 
 pub use wait::Waited;
 
-use super::{
-    cluster,
-    headline::{self, Claim, Headline, HeadlineCache, Report, answer::Answer},
-};
+use super::headline::{self, Claim, Headline, HeadlineCache, Report, answer::Answer};
 use crate::state::{
     State,
     demo::{
@@ -20,7 +17,10 @@ use crate::state::{
     msg::{GestureMsg, Msg},
     ui::{Sight, level::Level, notice::Noticed},
 };
-use account::steps::{Rank, Step, StepKind};
+use account::{
+    cluster,
+    steps::{Rank, Step, StepKind},
+};
 use engine::{
     base::{MachineId, Time},
     lab::{

@@ -1,14 +1,11 @@
 //! What an answer means: what a request did to revisions, generations, leases and members.
 
 use super::{Situation, effect::Mismatch};
-use crate::{
-    present::entry::text,
-    state::lab::{clock::wait::leader, terminal::scrollback::LineKind},
-};
+use crate::state::lab::terminal::scrollback::LineKind;
 use account::{
     decisions::{command::Record, member::applied_entries},
     steps::{Step, StepKind},
-    survey::foremost_peer,
+    survey::{foremost_peer, leader},
 };
 use engine::{
     base::{Index, MachineId},
@@ -21,6 +18,7 @@ use engine::{
     lab::insight::why::answer::is_linearizable,
     sim::{Action, Machine, ReadMode, timeline::Act},
 };
+use figures::read::entry::content::text;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Answer {

@@ -1,12 +1,9 @@
 //! How the cluster is doing: why it can't write, or what else is unusual about it.
 
 use super::{Headline, HeadlineCache, watcher};
-use crate::{
-    present::cluster::frame::{Frame, MemberView, Standing},
-    stable_sort::Order,
-    state::lab::Lab,
-};
+use crate::{stable_sort::Order, state::lab::Lab};
 use account::{
+    cluster::frame::{Frame, MemberView, Standing},
     steps::{Step, StepKind},
     survey::{has_one_history, is_isolated, is_quorum, reaches, runs, servers},
 };

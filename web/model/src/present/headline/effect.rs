@@ -2,7 +2,6 @@
 //! refused when it's applied, a comparison can be false, and a delete can match no key.
 
 use super::Situation;
-use crate::present::entry::short;
 use account::{
     decisions::member::{TxnDecision, applied_entries},
     steps::{Step, StepKind},
@@ -20,6 +19,7 @@ use engine::{
     },
     sim::{Action, MomentId, timeline::Act},
 };
+use figures::read::entry::content::short;
 
 /// What the page knows about a write, and its client doesn't.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]

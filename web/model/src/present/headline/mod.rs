@@ -35,9 +35,9 @@ pub mod request;
 mod subject;
 pub mod watcher;
 
-use super::cluster::frame::Frame;
 use crate::state::lab::Lab;
 use account::{
+    cluster::frame::Frame,
     steps::{Rank, Step, StepKind},
     survey::{quorum_size, recent_acts},
 };

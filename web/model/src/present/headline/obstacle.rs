@@ -1,6 +1,5 @@
 //! What keeps a request from its answer. Messages and disks that only take their usual time don't count.
 
-use crate::state::lab::clock::wait;
 use account::survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority};
 use engine::{
     base::{Index, MachineId},
@@ -205,7 +204,7 @@ fn towards_majority(world: &World, machine: &Machine, needs: Needs) -> Option<Ob
     }
     let (member, server) = (machine.id, machine.server.as_ref()?);
     let known = server.leader().and_then(|id| world.machine(world.machine_of(id)?));
-    let Some(leading) = known.or_else(|| wait::leader(world)) else {
+    let Some(leading) = known.or_else(|| account::survey::leader(world)) else {
         return Some(Obstacle::NoLeader(member));
     };
 

@@ -1,12 +1,9 @@
 //! How far a client's watcher is.
 
-use crate::{
-    present::pictures::inside::watchers::Cursor,
-    state::lab::{Lab, clock::wait::leader},
-};
+use crate::state::lab::Lab;
 use account::{
     steps::StepKind,
-    survey::{foremost_peer, hears, resumed_watch},
+    survey::{foremost_peer, hears, leader, resumed_watch},
 };
 use engine::{
     base::MachineId,
@@ -16,6 +13,7 @@ use engine::{
     },
     sim::{Client, ClientId, Machine, MomentId, Peer, World},
 };
+use figures::read::inside::watchers::Cursor;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Watcher {

@@ -1,7 +1,6 @@
 //! One request, with its outcome at the playhead.
 
 use super::{Call, Requests, between, message};
-use crate::present::entry;
 use account::answer::{Answer, Success};
 use engine::{
     base::{MachineId, Time},
@@ -15,6 +14,7 @@ use engine::{
     },
     sim::{ClientError, ClientId, MomentId, World, timeline::Timeline},
 };
+use figures::read::entry::content as entry;
 use std::{fmt::Display, rc::Rc};
 
 #[derive(Clone, PartialEq, Debug)]

@@ -1,7 +1,8 @@
 //! The Users panel as values: a row for each key and each range of a permission, in the order of the keys, and a column for each user.
 
-use crate::{present::entry, stable_sort::Order, state::ui::options::Options};
+use crate::{stable_sort::Order, state::ui::options::Options};
 use engine::etcd::server::{Access, EtcdServer};
+use figures::read::entry::content as entry;
 
 /// The Users panel.
 #[derive(Clone, Default, PartialEq, Debug)]

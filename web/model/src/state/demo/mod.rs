@@ -7,10 +7,7 @@ use super::{
     State,
     address::OWN,
     guide::Guide,
-    lab::{
-        Owner,
-        composer::{Verb, unused_lease},
-    },
+    lab::{Owner, composer::unused_lease},
     lesson::session::LessonSession,
     storage::visit::OwnLesson,
     ui::{Sight, UiState, level::Level, notice::Noticed},
@@ -20,6 +17,7 @@ use engine::lab::lesson::{
     Lesson,
     read::{BYTES_MAX, read},
 };
+use figures::gesture::Verb;
 use std::rc::Rc;
 
 /// A slide is named by its index in the deck. Without one, a message is about the open slide.

@@ -6,18 +6,18 @@ use crate::state::{
     guide::Guide,
     lab::{self, Lab, Owner, composer::has_write, terminal::scrollback::TerminalId},
     lesson::session::Phase,
-    story::cursor::has_story,
     ui::{
         Sight,
         level::{Level, Tool},
-        options::Choice,
     },
 };
+use account::survey::has_story;
 use engine::{
     base::MachineId,
     lab::script::{self, Command, run::Output},
     sim::Action,
 };
+use figures::options::Choice;
 
 impl State {
     /// Runs a command that was clicked.

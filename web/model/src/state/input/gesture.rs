@@ -3,23 +3,19 @@
 use crate::state::{
     State,
     guide::Guide,
-    lab::{
-        Lab, UNDO,
-        composer::{Composer, Verb},
-        is_request,
-        terminal::scrollback::FIRST,
-    },
+    lab::{Lab, UNDO, composer::Composer, is_request, terminal::scrollback::FIRST},
     msg::{GestureMsg, StoryMsg},
     story::stories::StoryId,
-    ui::{
-        level::Level,
-        options::{Choice, Half},
-    },
+    ui::level::Level,
 };
 use account::{Part, survey::recent_acts};
 use engine::{
     base::MachineId,
     lab::insight::path::{begun_at, follow},
+};
+use figures::{
+    gesture::{Gesture, Verb},
+    options::{Choice, Half},
 };
 
 impl State {
@@ -60,10 +56,7 @@ impl State {
             }
             GestureMsg::Script { setup, line } => self.run_offer(&setup, &line),
             GestureMsg::Choose(part, choice) => self.choose_in(part, choice),
-            GestureMsg::ShowStore(member) => {
-                let chosen = &mut self.ui.options.choice.store;
-                *chosen = if *chosen == Some(member) { None } else { Some(member) };
-            }
+            GestureMsg::Picture(gesture) => self.handle_picture_gesture(gesture),
             GestureMsg::Hurry(span) => self.without_story().hurry(span),
             GestureMsg::Undo => self.undo(),
             GestureMsg::Return => self.end_detour(),
@@ -247,5 +240,28 @@ impl State {
             Some(path) => self.follow(path.id),
             None => self.change_story(StoryMsg::Begin(otherwise)),
         }
+    }
+}
+
+impl State {
+    fn handle_picture_gesture(&mut self, gesture: Gesture) {
+        let composer = &self.lab.composer;
+        let msg = match gesture {
+            Gesture::Run(commands) => GestureMsg::Run(commands),
+            Gesture::Plug(member) => GestureMsg::Adjust(composer.at_member(member)),
+            Gesture::ChooseRevision(verb, at) => {
+                GestureMsg::Compose(composer.at_revision(verb, at))
+            }
+            Gesture::Send(verb, member) => {
+                GestureMsg::Send(composer.with_verb(verb).at_member(member.or(composer.member)))
+            }
+            Gesture::Point(pointed) => GestureMsg::Point(Some(pointed)),
+            Gesture::ShowStore(member) => {
+                let chosen = &mut self.ui.options.choice.store;
+                *chosen = if *chosen == Some(member) { None } else { Some(member) };
+                return;
+            }
+        };
+        self.handle_gesture(msg);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Lab;
 use crate::stable_sort::Order;
-use account::survey::{foremost, is_removed, new_client, recent_acts, servers};
+use account::survey::{foremost, is_removed, key_of, new_client, recent_acts, servers};
 use engine::{
     base::{Bytes, MachineId, quote},
     etcd::{
@@ -12,6 +12,7 @@ use engine::{
     lab::script::{TERMINAL, syntax::print},
     sim::{Action, World, timeline::Timeline},
 };
+use figures::gesture::Verb;
 use serde::{Deserialize, Serialize};
 
 /// What the visitor has chosen. Whatever is left open follows from their last requests.
@@ -54,38 +55,6 @@ pub enum Condition {
     Unchanged(i64),
     /// Two clients have seen the key as it is now, and both write if it still is.
     Race,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Verb {
-    Put,
-    Get,
-    Delete,
-    Txn,
-    Watch,
-    /// Without a chosen lease, it grants one, and then puts a key with it.
-    Lease,
-    Compact,
-}
-
-impl Verb {
-    pub const ALL: [Verb; 7] =
-        [Verb::Put, Verb::Get, Verb::Delete, Verb::Txn, Verb::Watch, Verb::Lease, Verb::Compact];
-
-    /// Returns the verb that composes such a request, if there is one.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "any other request has to be typed")]
-    pub fn of_request(request: &Request) -> Option<Verb> {
-        match request {
-            Request::Put(_) => Some(Verb::Put),
-            Request::Range(_) => Some(Verb::Get),
-            Request::DeleteRange(_) => Some(Verb::Delete),
-            Request::Txn(_) => Some(Verb::Txn),
-            Request::Watch(_) => Some(Verb::Watch),
-            Request::LeaseGrant(_) | Request::LeaseRevoke(_) => Some(Verb::Lease),
-            Request::Compact(_) => Some(Verb::Compact),
-            _ => None,
-        }
-    }
 }
 
 impl Composer {
@@ -316,23 +285,6 @@ pub fn unused_lease(world: &World) -> Option<LeaseId> {
     // a grant makes no revision, so the foremost store may not know of it
     let server = servers(world).max_by_key(|server| server.applied())?;
     server.lessor().leases().into_iter().find(|lease| lease.keys.is_empty()).map(|lease| lease.id)
-}
-
-/// Returns the key of a request that is about a single one.
-#[expect(clippy::wildcard_enum_match_arm, reason = "any other request may be about any key")]
-pub fn key_of(request: &Request) -> Option<Bytes> {
-    match request {
-        Request::Put(put) => Some(put.key.clone()),
-        Request::Range(range) if range.range_end.is_empty() => Some(range.key.clone()),
-        Request::DeleteRange(del) if del.range_end.is_empty() => Some(del.key.clone()),
-        Request::Txn(txn)
-            if let [only] = &txn.compare[..]
-                && only.range_end.is_empty() =>
-        {
-            Some(only.key.clone())
-        }
-        _ => None,
-    }
 }
 
 /// Returns your last requests, the newest first.

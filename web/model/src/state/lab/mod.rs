@@ -30,12 +30,13 @@ use engine::{
         },
     },
     sim::{
-        Action, ActionError, ClientId, MomentId, PacketId, Peer, Scenario,
+        Action, ActionError, MomentId, Scenario,
         check::{Property, Violation},
         timeline::Timeline,
     },
     text,
 };
+use figures::options::Selection;
 pub use start::{before_first_election, newest};
 use std::sync::atomic::{AtomicU32, Ordering};
 pub use terminal::order::is_request;
@@ -612,17 +613,6 @@ impl Lab {
     pub fn steps(&self) -> &Steps {
         &self.steps
     }
-}
-
-/// What is selected on the stage.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Selection {
-    #[default]
-    Nothing,
-    Member(MachineId),
-    Packet(PacketId),
-    Link(Peer, Peer),
-    Client(ClientId),
 }
 
 /// How a run relates to those that the browser keeps.

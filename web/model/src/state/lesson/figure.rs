@@ -9,11 +9,7 @@ use super::{
 use crate::state::{
     State,
     guide::Guide,
-    lab::{
-        Excerpt, Lab,
-        clock::pace::Cue,
-        composer::{Composer, Verb},
-    },
+    lab::{Excerpt, Lab, clock::pace::Cue, composer::Composer},
     msg::LessonMsg,
     ui::level::Level,
 };
@@ -23,6 +19,7 @@ use engine::{
     lab::lesson::{PicturePart, View},
     sim::MomentId,
 };
+use figures::gesture::Verb;
 use std::ops::RangeInclusive;
 
 /// A longer run gets a stop for only some of its steps, so that a finger can still hit each.

@@ -20,7 +20,7 @@ use super::{
     State,
     address::{Address, OWN, StoryStep, TWO_MINUTES, lesson_file::LessonFile},
     guide::Guide,
-    lab::{Owner, composer::Verb},
+    lab::Owner,
     learn::library,
     msg::LessonMsg,
     storage::work::{self, Work, name_in_address},
@@ -33,6 +33,7 @@ use engine::{
     lab::lesson::course::{CHALLENGES, LECTURE},
     sim::timeline::Timeline,
 };
+use figures::gesture::Verb;
 use homework::Removal;
 use session::{LessonSession, Phase};
 use std::rc::Rc;

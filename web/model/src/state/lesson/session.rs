@@ -11,9 +11,10 @@ use super::{
 use crate::state::{
     demo::deck::Deck,
     lab::{Excerpt, Lab, clock::pace::Cue},
-    story::cursor::{StoryCursor, has_story, newest_request},
-    ui::{UiState, Why, level::Level, options::Half, panes::TerminalPane},
+    story::cursor::{StoryCursor, newest_request},
+    ui::{UiState, Why, level::Level, panes::TerminalPane},
 };
+use account::survey::has_story;
 use engine::{
     lab::{
         lesson::{
@@ -29,6 +30,7 @@ use engine::{
         timeline::{MOMENTS_MAX, Timeline},
     },
 };
+use figures::options::Half;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::state::{
     lab::Lab,
-    ui::{Sight, level::Level, options::Choice},
+    ui::{Sight, level::Level},
 };
 use account::Part;
 use engine::{
@@ -17,6 +17,7 @@ use engine::{
     },
     sim::{MomentId, timeline::Timeline},
 };
+use figures::options::Choice;
 use std::ops::RangeInclusive;
 
 impl LessonSession {

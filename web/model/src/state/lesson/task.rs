@@ -2,7 +2,7 @@
 //! had it.
 
 use super::session::{LessonSession, Phase};
-use crate::state::lab::{Excerpt, Lab, clock::pace::Cue, composer::Verb};
+use crate::state::lab::{Excerpt, Lab, clock::pace::Cue};
 use account::steps::Rank;
 use engine::{
     base::Time,
@@ -15,6 +15,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
+use figures::gesture::Verb;
 use std::rc::Rc;
 
 /// The most moments that are judged before the browser gets its turn.

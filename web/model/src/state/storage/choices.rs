@@ -1,7 +1,8 @@
 //! The request that the visitor was putting together, as the browser stores it.
 
-use crate::state::lab::composer::{Composer, Condition, LeaseRequest, Verb};
+use crate::state::lab::composer::{Composer, Condition, LeaseRequest};
 use engine::{base::MachineId, etcd::lease::LeaseId};
+use figures::gesture::Verb;
 use serde::{Deserialize, Serialize};
 
 /// A [`Composer`] without its plug, which a bookmark has beside it.

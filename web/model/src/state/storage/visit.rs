@@ -13,9 +13,10 @@ use crate::state::{
     address::{self, OWN, Venue},
     demo::deck::Deck,
     lab::clock::playback::Playhead,
-    ui::{UiState, Why, level::Level, options::Choice},
+    ui::{UiState, Why, level::Level},
 };
 use engine::base::MachineId;
+use figures::options::Choice;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -5,7 +5,6 @@ use crate::state::{
     ui::{Sight, level::Level},
 };
 use engine::{
-    etcd::server::Request,
     lab::insight::{
         path::{Begun, Followed, begun},
         story::Story,
@@ -110,13 +109,4 @@ impl StoryCursor {
 /// Returns the newest request up to the playhead.
 pub fn newest_request(timeline: &Timeline) -> Option<Begun> {
     begun(timeline).find(|begun| matches!(begun.what, Followed::Request { .. }))
-}
-
-/// Returns true for the requests that a member's map can show from start to end.
-pub fn has_story(request: &Request) -> bool {
-    use Request::{Compact, DeleteRange, LeaseGrant, LeaseRevoke, Put, Range, Txn};
-    matches!(
-        request,
-        Put(_) | Range(_) | DeleteRange(_) | Txn(_) | Compact(_) | LeaseGrant(_) | LeaseRevoke(_)
-    )
 }

@@ -2,6 +2,7 @@
 
 use account::{Part, steps::Zoom};
 use engine::{base::MachineId, etcd::etcdctl::parse::value::node, lab::lesson::View};
+use figures::read::staging::CardId;
 
 /// The picture on the stage. `UiState::member` says which member it's about.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -300,6 +301,21 @@ mod tests {
             let head = "---\ntitle: Views\nminutes: 1\ncluster: 3\n---";
             let text = format!("{head}\n\n## A step\n\nSome words.\n\nshow: {name}\n");
             assert_eq!(read("views", &text).err(), None, "{name}");
+        }
+    }
+}
+
+impl Level {
+    /// Returns what a click on a card opens.
+    pub fn of_card(card_id: CardId) -> Level {
+        match card_id {
+            CardId::Requests => Level::Part(Part::Raft),
+            CardId::Log => Level::Rows,
+            CardId::Leases => Level::Part(Part::Leases),
+            CardId::Wal => Level::Part(Part::Wal),
+            CardId::Watchers => Level::Part(Part::Watchers),
+            CardId::Keys => Level::Part(Part::KeyIndex),
+            CardId::Batch | CardId::Database => Level::Part(Part::Database),
         }
     }
 }

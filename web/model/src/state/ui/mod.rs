@@ -7,9 +7,9 @@ pub mod level;
 pub mod notice;
 pub mod options;
 pub mod panes;
-pub mod pointed;
 
 use engine::{base::MachineId, sim::MomentId};
+use figures::gesture::pointed::Pointed;
 use lanes::LanesState;
 use level::Level;
 use notice::{Notice, Noticed};
@@ -50,7 +50,7 @@ pub struct UiState {
     pub shows_options: bool,
     /// The member whose menu is open.
     pub member_menu: Option<MachineId>,
-    pub pointed: Option<pointed::Pointed>,
+    pub pointed: Option<Pointed>,
     pub options: Options,
     pub terminal: TerminalPane,
     /// The ring is shown as tables. The other pictures have that in their options.

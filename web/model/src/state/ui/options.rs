@@ -8,6 +8,7 @@ use engine::{
     },
     sim::MomentId,
 };
+use figures::options::{Choice, Half};
 
 /// What the visitor has chosen in the panels. The owner of the selection keeps these options. By
 /// default, the panels follow the newest state.
@@ -32,29 +33,6 @@ pub struct Options {
     pub tables: bool,
     /// Without a choice, a story shows the half that its step is about.
     pub half: Option<Half>,
-}
-
-/// What the rows show if there's no room for both.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Half {
-    #[default]
-    Log,
-    Store,
-}
-
-/// What the visitor has chosen in the open close-up. Without a choice, it follows what's newest.
-#[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Choice {
-    /// A key, or a bucket.
-    pub key: Option<Bytes>,
-    /// A revision, an index, a record, a page or a lease.
-    pub at: Option<i64>,
-    /// The record's segment.
-    pub of: Option<u64>,
-    /// The member whose store the ring draws large.
-    pub store: Option<MachineId>,
-    /// The small sheets take the place of the main picture.
-    pub is_expanded: bool,
 }
 
 /// Which lines the visitor wants to see, and how.

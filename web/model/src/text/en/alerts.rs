@@ -1,7 +1,7 @@
 //! The Alerts panel, in English.
 
-use crate::{text::Span, words};
 use engine::{etcd::server::AlarmType, lab::insight::monitor::AlertRule};
+use figures::{text::Span, words};
 
 words! {
     /// The Alerts panel.

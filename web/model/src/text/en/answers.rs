@@ -1,7 +1,7 @@
 //! The answer of each panel, in one line.
 
-use crate::words;
 use engine::base::MachineId;
+use figures::words;
 
 words! {
     /// The answer of each panel, in one line.

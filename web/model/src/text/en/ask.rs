@@ -1,6 +1,6 @@
 //! Why something hasn't happened yet, in English.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The questions that can be asked, and the possible reasons.

@@ -1,15 +1,12 @@
 //! The close-ups: their answers, and the names in their pictures.
 
-use crate::{
-    present::pictures::closeup::{offers::OfferKind, pages::PageUse, watch::Group},
-    text::Span,
-    words,
-};
+use crate::present::pictures::closeup::{offers::OfferKind, pages::PageUse};
 use account::Part;
 use engine::{
     base::{Index, MachineId, Name, Term},
     etcd::raft::{ProgressState, Role},
 };
+use figures::{read::inside::watchers::Group, text::Span, words};
 
 words! {
     /// A sheet's title has to fit on a phone. The note after it may be left out there.
@@ -213,7 +210,6 @@ words! {
         counts(member: MachineId): "{member} counts";
         counted(member: MachineId): "{member} counted";
         granted: "granted";
-        kept_alive: "keepalive";
         now: "now";
         keeps_alive(client: u64): "c{client} keeps it alive";
         left(left: &str): "{left} left";

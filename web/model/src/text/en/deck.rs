@@ -1,7 +1,7 @@
 //! A demo: its editor, and the window with the notes.
 
-use crate::words;
 use engine::base::MachineId;
+use figures::words;
 
 words! {
     /// Making and presenting a demo.

@@ -1,7 +1,7 @@
 //! What a disk can do to a member.
 
-use crate::words;
 use engine::sim::Failpoint;
+use figures::words;
 
 words! {
     /// The dialog about disk failures, and the way back from a backup.

@@ -1,6 +1,6 @@
 //! Saving a lesson or a story for slides, in English.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The lines of the menu, and the notices.

@@ -1,6 +1,6 @@
 //! The files of an etcd, either the visitor's own or those of a member here.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The dialog that opens files and shows what they contain.

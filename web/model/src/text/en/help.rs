@@ -1,6 +1,6 @@
 //! The help.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The help.

@@ -1,6 +1,6 @@
 //! The verdicts on what the clients saw.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The History panel.

@@ -1,7 +1,8 @@
 //! The ways between the levels, and the frame around the panels.
 
-use crate::{state::ui::level::Tool, words};
+use crate::state::ui::level::Tool;
 use account::Part;
+use figures::words;
 
 words! {
     /// The ways between the levels, and the frame around the panels.
@@ -34,8 +35,6 @@ words! {
         sentence(words: &str): "{words}.";
         older: "older";
         newer: "newer";
-        /// Between the members of a list.
-        comma: ", ";
         part(Part): {
             Raft => "Raft",
             Wal => "WAL",

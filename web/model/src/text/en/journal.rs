@@ -1,7 +1,7 @@
 //! The Journal panel.
 
-use crate::{text::Span, words};
 use engine::base::MachineId;
+use figures::{text::Span, words};
 
 words! {
     /// The Journal panel.

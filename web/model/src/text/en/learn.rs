@@ -1,6 +1,6 @@
 //! *Learn*, and the words around an example. The topics' own words are in `static/lessons/en/course.md`.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The place to learn, and its examples.

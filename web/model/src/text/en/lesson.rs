@@ -1,7 +1,7 @@
 //! The words around a lesson. The lesson itself is in its own file, one per language.
 
-use crate::words;
 use engine::base::MachineId;
+use figures::words;
 
 words! {
     /// The frame of a step, and the results of the search.

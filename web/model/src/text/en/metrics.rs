@@ -1,7 +1,8 @@
 //! Numbers over time, in English.
 
-use crate::{present::tools::metrics::Measure, state::ui::options::Stretch, text::Span, words};
+use crate::{present::tools::metrics::Measure, state::ui::options::Stretch};
 use engine::base::MachineId;
+use figures::{text::Span, words};
 
 words! {
     /// The Metrics panel.

@@ -11,7 +11,6 @@ mod files;
 mod headline;
 mod help;
 mod history;
-mod inside;
 mod inspect;
 mod journal;
 mod learn;
@@ -26,9 +25,9 @@ mod print;
 mod raft;
 mod safety;
 mod signs;
-mod stage;
 mod steps;
 mod storage;
+mod story;
 mod terminal;
 mod time;
 mod users;
@@ -38,9 +37,9 @@ mod watch;
 mod what_if;
 mod why;
 
-crate::groups! {
+figures::groups! {
     /// Words, grouped by the part of the page that uses them.
-    pub struct Groups {
+    pub struct Groups: figures::text::Groups {
         page: page::PageWords,
         help: help::HelpWords,
         headline: headline::HeadlineWords,
@@ -49,7 +48,6 @@ crate::groups! {
         refusal: headline::refusal::RefusalWords,
         steps: steps::StepWords,
         signs: signs::SignsWords,
-        stage: stage::StageWords,
         time: time::TimeWords,
         lanes: pictures::lanes::LanesWords,
         modules: pictures::modules::ModulesWords,
@@ -65,9 +63,6 @@ crate::groups! {
         files: files::FilesWords,
         closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
-        ring: pictures::ring::RingWords,
-        rows: pictures::rows::RowsWords,
-        store: pictures::store::StoreWords,
         play: play::PlayWords,
         wal: wal::WalWords,
         pages: pages::PagesWords,
@@ -83,8 +78,7 @@ crate::groups! {
         versions: versions::VersionsWords,
         what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,
-        inside: inside::InsideWords,
-        story: inside::StoryWords,
+        story: story::StoryWords,
         ask: ask::AskWords,
         why: why::WhyWords,
         events: why::EventWords,

@@ -1,6 +1,7 @@
 //! The names of the values behind a decision, and values that are words themselves.
 
-use crate::{explain::compare::Operand, words};
+use crate::explain::compare::Operand;
+use figures::words;
 
 words! {
     pub struct OperandWords {

@@ -1,10 +1,11 @@
 //! The frame of the page: header, messages, dialogs, panes.
 
-use crate::{state::ui::Theme, words};
+use crate::state::ui::Theme;
 use engine::{
     base::MachineId,
     sim::{MomentId, check::Property},
 };
+use figures::words;
 
 words! {
     /// Header, messages, dialogs, panes.

@@ -1,7 +1,8 @@
 //! The close-up of the database and its pages.
 
-use crate::{present::pictures::closeup::pages::MetaState, words};
+use crate::present::pictures::closeup::pages::MetaState;
 use engine::{base::Index, etcd::bolt::PageKind};
+use figures::words;
 
 words! {
     /// The Pages panel.

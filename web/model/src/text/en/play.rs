@@ -1,14 +1,10 @@
 //! Playing without typing: the composer, the handles, what a click explains, and what to try next.
 
-use crate::{
-    present::experiment::Experiment,
-    state::{
-        lab::composer::{LeaseRequest, Verb},
-        ui::pointed::Form,
-    },
+use crate::{present::experiment::Experiment, state::lab::composer::LeaseRequest};
+use figures::{
+    gesture::{Verb, pointed::Form},
     words,
 };
-use engine::base::MachineId;
 
 words! {
     /// An experiment has room for one line.
@@ -47,28 +43,15 @@ words! {
         removes_old(revision: i64): "This would remove all that was overwritten or deleted by revision {revision}.";
         compacted_already(revision: i64): "Revisions before {revision} can’t be read any more.";
 
-        plug(member: MachineId): "Your requests go to {member}. Drag the plug, or press ↑ or ↓.";
-        loose_plug: "Your requests go to any member. Drag the plug to choose one.";
         look_inside: "Look inside";
         send_here: "Send requests here";
         send_anywhere: "Send requests to any member";
         read_here: "Read here";
         watch_from_here: "Watch from here";
         compact_to_here: "Compact up to here…";
-        cut_between(above: MachineId, below: MachineId): "Cut the network between {above} and {below}";
-        cut_off: "Cut it off";
         other_side: "Take it to the other side";
-        read_at: "read at";
-        watch_from: "watch from";
-        compact_at: "compact at";
-        move_handle: "Drag it onto a revision, or press ← or →.";
-        add_key: "Write a key";
         add_watcher: "Add a watcher";
         add_lease: "Grant a lease";
-        watcher(client: u64): "watcher c{client}";
-        lease: "A lease";
-        lost: "lost";
-        any_member: "any member";
 
         form(Form): {
             Entry => "An entry is one step in the log that the members agree on.",

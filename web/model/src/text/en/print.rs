@@ -1,6 +1,6 @@
 //! Printed lessons, which are also shown to readers without JavaScript.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The frame of a printed lesson.

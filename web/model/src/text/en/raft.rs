@@ -1,10 +1,10 @@
 //! The close-up of Raft.
 
-use crate::words;
 use engine::{
-    base::{Index, Name, Term},
+    base::{Index, Name},
     etcd::raft::{ConfChangeType, ProgressState},
 };
+use figures::words;
 
 words! {
     /// The Raft panel, and the contents of log entries.
@@ -40,8 +40,6 @@ words! {
         version_why: "The leader records the etcd version that all members support.";
         change_why: "The list of members is in the log too. The log starts with one such entry for each member.";
         index: "index";
-        /// Next to an entry's index.
-        term_short(term: Term): "t{term}";
         content: "content";
         progress: "Progress of each member";
         member: "member";

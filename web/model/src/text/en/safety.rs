@@ -1,7 +1,7 @@
 //! Safety rules and ways to serve reads, in words.
 
-use crate::words;
 use engine::sim::{ReadMode, Rule};
+use figures::words;
 
 words! {
     /// The dialog with the safety rules, and the line that names those that are off.

@@ -1,7 +1,8 @@
 //! What every symbol on the page means: messages, with their names in the protocol and in the
 //! paper, and all the small symbols.
 
-use crate::{present::cluster::message::Class, words};
+use account::cluster::message::Class;
+use figures::words;
 
 words! {
     /// The legend of all symbols.

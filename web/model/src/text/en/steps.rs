@@ -1,10 +1,8 @@
 //! The steps of a run. They say what has happened, and never guess what will.
 
-use crate::{
-    present::caption::{Errand, ListChange, Reply},
-    words,
-};
+use crate::present::caption::{Errand, ListChange, Reply};
 use engine::base::{ClientId, Index, MachineId, Name, Term};
+use figures::words;
 
 words! {
     /// Each step has a title for the trail, a headline, and a longer sentence for a pause.

@@ -1,6 +1,6 @@
 //! The close-up of the key index, and the tables of a store.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The Storage panel.

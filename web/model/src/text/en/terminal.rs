@@ -1,8 +1,7 @@
 //! The terminal. The output of etcdctl is the same in every language.
 
-use crate::words;
-use engine::base::MachineId;
-use engine::sim::MomentId;
+use engine::{base::MachineId, sim::MomentId};
+use figures::words;
 
 words! {
     /// The terminal.

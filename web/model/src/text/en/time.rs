@@ -1,7 +1,8 @@
 //! The controls of the clock.
 
-use crate::{state::lab::clock::playback::PauseWhen, text::Span, words};
+use crate::state::lab::clock::playback::PauseWhen;
 use engine::sim::MomentId;
+use figures::{text::Span, words};
 
 words! {
     /// The controls of the clock.
@@ -34,7 +35,6 @@ words! {
         /// When etcdscope is embedded in another page.
         way_out: "Open in etcdscope";
         scrubber: "Moment";
-        passing(seconds: &str): "{seconds} s pass";
         trail: "Steps";
         position(moment: MomentId, head: MomentId, time: Span): "moment {moment} of {head}, {time}";
     }

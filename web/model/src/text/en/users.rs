@@ -1,6 +1,6 @@
 //! The Users panel, in English.
 
-use crate::words;
+use figures::words;
 
 words! {
     /// The Users panel.

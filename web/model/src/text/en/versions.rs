@@ -1,7 +1,7 @@
 //! The Versions panel and the rehearsal of an upgrade, in English.
 
-use crate::words;
 use engine::base::MachineId;
+use figures::words;
 
 words! {
     /// The Versions panel and the rehearsal of an upgrade.

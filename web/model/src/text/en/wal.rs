@@ -1,7 +1,8 @@
 //! The close-up of the WAL.
 
-use crate::{present::pictures::closeup::wal::RecordKind, text::Span, words};
+use crate::present::pictures::closeup::wal::RecordKind;
 use engine::base::{Index, Term};
+use figures::{text::Span, words};
 
 words! {
     /// The WAL panel.

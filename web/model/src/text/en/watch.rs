@@ -1,6 +1,6 @@
 //! The close-ups of the watchers and of the leases.
 
-use crate::{present::pictures::closeup::watch::Group, words};
+use figures::{read::inside::watchers::Group, words};
 
 words! {
     /// The Watch panel.

@@ -1,6 +1,6 @@
 //! The Odds and History panels, the comparison of two runs, and breakpoints.
 
-use crate::{text::Span, words};
+use figures::{text::Span, words};
 
 words! {
     /// What else could have happened.

@@ -1,8 +1,10 @@
 //! What happened at a moment, and what is still pending, in English.
 
-use crate::{text::Exact, words};
-use engine::base::{MachineId, Name};
-use engine::sim::Loss;
+use engine::{
+    base::{MachineId, Name},
+    sim::Loss,
+};
+use figures::{text::Exact, words};
 
 words! {
     /// The Why panel.

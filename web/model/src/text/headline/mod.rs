@@ -2,20 +2,22 @@
 
 mod outcome;
 
-use super::{Words, names};
-use crate::present::{
-    deck::{Subject, Waited},
-    entry::short,
-    headline::{
-        Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
+use super::Words;
+use crate::{
+    present::{
+        deck::{Subject, Waited},
+        headline::{
+            Claim, CutLink, Headline, Loner, Report, SplitVote, change::ChangeKind, request::Asked,
+        },
     },
+    state::demo::deck::seconds,
 };
-use crate::state::demo::deck::seconds;
 use account::steps::StepKind;
 use engine::{
     base::MachineId,
     sim::{MomentId, Peer, check::Property},
 };
+use figures::{read::entry::content::short, text::names};
 
 /// Longer commands and errors are cut to this many characters.
 const COMMAND_MAX: usize = 40;
@@ -145,7 +147,11 @@ impl Speaker<'_> {
     /// Names the two majorities of a joint configuration.
     fn joint(&self) -> Option<String> {
         let (old, new) = self.claim.joint.as_ref()?;
-        Some(self.words.headline.joint_more(&names(self.words, old), &names(self.words, new)))
+        Some(
+            self.words
+                .headline
+                .joint_more(&names(self.words.pictures(), old), &names(self.words.pictures(), new)),
+        )
     }
 
     /// Says which majority a request needs.
@@ -241,7 +247,7 @@ impl Speaker<'_> {
                 say(text.two_leaders, text.two_leaders_more(leader, term, old))
             }
             Headline::Split { sides, ref most, ref rest, has_leader, loner } => {
-                let (most, rest) = (names(words, most), names(words, rest));
+                let (most, rest) = (names(words.pictures(), most), names(words.pictures(), rest));
                 let reason = if has_leader {
                     text.split_led(&most, &rest)
                 } else {
@@ -268,7 +274,7 @@ impl Speaker<'_> {
 
     /// Returns an empty text if there are no such members.
     fn absent(&self, members: &[MachineId], are_paused: bool) -> String {
-        let (text, names) = (&self.words.headline, names(self.words, members));
+        let (text, names) = (&self.words.headline, names(self.words.pictures(), members));
         match (members.len(), are_paused) {
             (0, _) => String::new(),
             (1, false) => text.one_down(&names),
@@ -284,7 +290,7 @@ impl Speaker<'_> {
         let mut tally = String::new();
         for tied in split.votes.chunk_by(|(_, one), (_, next)| one == next) {
             let candidates = Vec::from_iter(tied.iter().map(|(candidate, _)| *candidate));
-            let (names, count) = (names(self.words, &candidates), tied[0].1);
+            let (names, count) = (names(self.words.pictures(), &candidates), tied[0].1);
             let sentence = if candidates.len() == 1 {
                 text.has_votes(count, &names)
             } else {
@@ -308,8 +314,12 @@ impl Speaker<'_> {
 
     fn clusters(&self, clusters: &[Vec<MachineId>], broken: Option<Property>) -> Sentences {
         let (words, text) = (self.words, &self.words.headline);
-        let mut list = text.first_cluster(&names(words, &clusters[0]));
-        list.extend(clusters[1..].iter().map(|members| text.next_cluster(&names(words, members))));
+        let mut list = text.first_cluster(&names(words.pictures(), &clusters[0]));
+        list.extend(
+            clusters[1..]
+                .iter()
+                .map(|members| text.next_cluster(&names(words.pictures(), members))),
+        );
 
         let reason = match broken {
             Some(rule) => text.clusters_broken(&list, words.page.property(rule).0),

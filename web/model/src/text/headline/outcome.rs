@@ -1,32 +1,32 @@
 //! Finds the words for what became of an action.
 
 use super::{COMMAND_MAX, ERROR_MAX, Sentences, Speaker, of_step, quotable, say};
-use crate::{
-    present::{
-        headline::{
-            Headline, Report,
-            answer::{Answer, Found, Freshness, KeyChange},
-            campaign::Campaign,
-            change::{Bearing, Change, ChangeKind, Detail},
-            effect::{Effect, Mismatch, WriteStatus},
-            failure::{Failure, unwrapped},
-            obstacle::Obstacle,
-            offline::Offline,
-            queue::{Blocker, Queued},
-            request::{Asked, Program, Waiting},
-            watcher::{Watcher, WatcherState},
-        },
-        pictures::{parts::label, rows::store::FIRST_CHANGE},
-    },
-    text::{names, size},
+use crate::present::headline::{
+    Headline, Report,
+    answer::{Answer, Found, Freshness, KeyChange},
+    campaign::Campaign,
+    change::{Bearing, Change, ChangeKind, Detail},
+    effect::{Effect, Mismatch, WriteStatus},
+    failure::{Failure, unwrapped},
+    obstacle::Obstacle,
+    offline::Offline,
+    queue::{Blocker, Queued},
+    request::{Asked, Program, Waiting},
+    watcher::{Watcher, WatcherState},
 };
 use account::{decisions::command::Grounds, steps::rounds::Reason};
 use engine::{
     base::MachineId,
     etcd::server::RpcError,
-    lab::script::TERMINAL,
-    lab::{insight::fate::Fate, script::commands::path},
+    lab::{
+        insight::fate::Fate,
+        script::{TERMINAL, commands::path},
+    },
     sim::ClientError,
+};
+use figures::{
+    read::{entry::label, store::FIRST_CHANGE},
+    text::{names, size},
 };
 
 impl Speaker<'_> {
@@ -217,7 +217,7 @@ impl Speaker<'_> {
             Obstacle::Minority { leader, ref reached } => {
                 let reach = match reached[..] {
                     [] => text.reaches_none(leader),
-                    _ => text.only_reaches(leader, &names(self.words, reached)),
+                    _ => text.only_reaches(leader, &names(self.words.pictures(), reached)),
                 };
                 self.join([&self.majority(asked), &reach])
             }
@@ -397,7 +397,9 @@ impl Speaker<'_> {
                     (_, Some(_)) if matches!(self.claim.headline, Headline::Leads { .. }) => {
                         text.on_enough_disks.into()
                     }
-                    (_, Some((_, members))) => text.on_disks(&names(self.words, members)),
+                    (_, Some((_, members))) => {
+                        text.on_disks(&names(self.words.pictures(), members))
+                    }
                     (_, None) => String::new(),
                 };
                 say(

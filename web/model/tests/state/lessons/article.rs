@@ -1,11 +1,11 @@
 //! A lesson as an article: the reader's place, the figure in use, and the others.
 
 use crate::support::tab::{EXAM, Tab};
+use figures::gesture::Verb;
 use model::{
     present::caption::Caption,
     state::{
         State,
-        lab::composer::Verb,
         lesson::{
             figure::{Control, FigureRun, Stop},
             session::Phase,

@@ -8,11 +8,10 @@ use crate::{
     ui::{icon, prose::in_order, send},
     views::story::{self, plain_sentence, sentence},
 };
+use account::cluster::frame::Frame;
 use engine::lab::script::TERMINAL;
 use model::{
-    present::{
-        caption::Caption, cluster::frame::Frame, figure::FigurePlan, pictures::parts::Omitted,
-    },
+    present::{caption::Caption, figure::FigurePlan},
     state::{
         State,
         lesson::{
@@ -79,7 +78,7 @@ impl Figure {
         let is_command = matches!(caption, Caption::Commands(_));
         let caption = (caption_text(words, state, caption, &parts.headline), is_command);
 
-        let (answers, omitted) = (&session.answers, Omitted::on_stage(state));
+        let (answers, omitted) = (&session.answers, model::present::stage::omitted(state));
         let is_touched = session.is_taken_over() || answers.is_solved;
         let is_quoted = session.is_at_rest(&state.lab) && !state.ui.is_chosen && !is_touched;
         let found =

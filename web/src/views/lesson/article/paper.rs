@@ -11,26 +11,17 @@ use crate::{
     ui::translatable,
     views::{
         figure::FigurePainter,
-        pictures::{
-            parts::LayoutHints, player::markup, ring::RingOptions, spotlight, stage::Picture,
-        },
+        pictures::{player::markup, spotlight, stage::other_ring},
     },
 };
+use account::cluster;
 use engine::{
     lab::lesson::{Demo, Goal, Lesson, Predict, play},
     sim::MomentId,
 };
+use figures::{options::Options, read::disks::Disks, scene::Theme};
 use model::{
-    present::{
-        cluster,
-        figure::FigurePlan,
-        pictures::{
-            highlight::Highlight,
-            parts::{Disks, Omitted},
-            rows::Source,
-        },
-    },
-    scene::{Rect, Theme},
+    present::{figure::FigurePlan, pictures::highlight::Highlight},
     state::{
         State,
         lesson::session::LessonSession,
@@ -153,7 +144,7 @@ pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<String> 
     let mut scene = painter.scene(state, size).unwrap_or_else(|| painter.members(state, size));
     let timeline = state.lab.timeline();
     spotlight::add(words, &mut scene, &Highlight::of_step(state)?, timeline.world());
-    let omitted = Omitted::on_stage(state);
+    let omitted = model::present::stage::omitted(state);
     scene.recolor_terms(|term| omitted.color_of(term));
     scene.freeze();
 
@@ -166,13 +157,14 @@ fn small_cluster(words: Words, lesson: &Lesson, script: &Demo, room: &mut Moment
     *room = room.saturating_sub(timeline.head());
 
     let frame = cluster::frame(&timeline);
-    let stage = Rect::from_size(size::width(WINDOW_WIDTH), STAGE_HEIGHT);
-    let hints = LayoutHints::new(Theme::estimated(), stage, timeline.world());
-    let (source, options) = (Source::new(&timeline, &frame), RingOptions::default());
-    let ring = Picture::draw_ring(words, &source, &hints, options, &mut Disks::default(), None);
+    let (size, options) = (
+        (size::width(WINDOW_WIDTH), STAGE_HEIGHT),
+        Options::new(words.pictures(), Theme::estimated()),
+    );
+    let ring = other_ring(&timeline, &frame, size, &options, &mut Disks::default());
     html! {
         <figure class="figure">
-            { Html::from_html_unchecked(markup(&ring.scene, words.stage.title).into()) }
+            { Html::from_html_unchecked(markup(&ring, words.stage.title).into()) }
             <figcaption>{ still(&script.caption) }</figcaption>
         </figure>
     }

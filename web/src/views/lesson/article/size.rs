@@ -1,12 +1,14 @@
 //! The size of a figure's picture. It follows from the lesson's file and the window's width, so nothing has to play for it.
 
-use crate::views::pictures::{inside, members, modules, parts::store, ring, roles, rows};
-use model::{
-    present::{
-        figure::FigurePlan,
-        pictures::parts::{Diagram, Omitted},
-    },
+use crate::views::pictures::{inside, modules};
+use figures::{
+    layouts::{members, ring, roles, rows},
+    omitted::{Diagram, Omitted},
     scene::Theme,
+    widgets::store,
+};
+use model::{
+    present::figure::FigurePlan,
     state::{
         State,
         ui::{Room, level::Level},

@@ -8,24 +8,26 @@ use crate::ui::{
     popover::Picker,
     send, translatable,
 };
-use account::survey::needs_login;
+use account::{
+    cluster::frame::Standing,
+    survey::{leader, needs_login},
+};
 use engine::base::{Bytes, MachineId};
-use model::{
-    present::{
-        cluster::frame::Standing,
-        pictures::{
-            handles::compaction::Preview,
-            parts::{Label, label, short_names::ShortNames},
-        },
+use figures::{
+    gesture::Verb,
+    read::entry::{
+        label::{self, Label},
+        short_names::ShortNames,
     },
+    text::measure::tail,
+};
+use model::{
+    present::compaction::Preview,
     state::{
-        lab::{
-            clock::wait::leader,
-            composer::{Composer, Condition, Verb, unused_lease},
-        },
+        lab::composer::{Composer, Condition, unused_lease},
         msg::{GestureMsg, Msg},
     },
-    text::{Words, measure::tail},
+    text::Words,
 };
 use operands::Operands;
 use yew::prelude::*;
@@ -205,7 +207,7 @@ fn key_picker(ChoicesProps { words, chosen, keys, asked, new_key, on, .. }: &Cho
 
 fn member_picker(ChoicesProps { words, chosen, members, endpoint, on, .. }: &ChoicesProps) -> Html {
     let name = |member: Option<MachineId>| {
-        member.map_or(words.play.any_member.into(), |it| it.to_string())
+        member.map_or(words.handles.any_member.into(), |it| it.to_string())
     };
     let choices = std::iter::once(None).chain(members.iter().copied().map(Some));
     let items = choices.map(|member| {

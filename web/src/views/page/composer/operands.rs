@@ -6,13 +6,13 @@ use crate::ui::{
     send,
 };
 use account::survey::{foremost, servers};
-use engine::base::SmallSet;
-use engine::etcd::lease::LeaseId;
+use engine::{base::SmallSet, etcd::lease::LeaseId};
+use figures::gesture::Verb;
 use model::{
     state::{
         lab::{
             Lab,
-            composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
+            composer::{Composer, Condition, LeaseRequest, mod_revision},
         },
         msg::{GestureMsg, Msg},
     },

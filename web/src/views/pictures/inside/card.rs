@@ -5,14 +5,14 @@ use super::{
     Drawing,
     layout::{CardFrames, Detail},
 };
-use model::{
-    present::pictures::{parts::staging::CardId, rows::Blank},
+use figures::{
+    read::{Blank, staging::CardId},
     scene::{
         Anchor, Beat, Control, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
         Text, Tone,
     },
-    state::ui::level::Level,
 };
+use model::state::ui::level::Level;
 
 impl Drawing<'_> {
     /// Draws the memory and the disk, on which the cards lie.
@@ -71,7 +71,7 @@ impl Drawing<'_> {
     }
 
     pub(super) fn card(&self, scene: &mut Scene, frames: &CardFrames) {
-        let (theme, words, card_id) = (&self.theme, self.painter.words, frames.card_id);
+        let (theme, words, card_id) = (&self.theme, self.words, frames.card_id);
         let facts = self
             .facts(scene, card_id)
             .unwrap_or_else(|blank| vec![self.painter.why_blank(blank).into()]);
@@ -89,7 +89,7 @@ impl Drawing<'_> {
         } else {
             Style::Card
         };
-        let action = if let Level::Part(part) = card_id.level() {
+        let action = if let Level::Part(part) = Level::of_card(card_id) {
             words.inside.open(words.inspect.part(part))
         } else {
             words.rows.name.into()
@@ -235,7 +235,7 @@ impl Drawing<'_> {
 
     /// Returns true if the disk shows which of the WAL's entries the database has.
     pub(super) fn shows_saved_index(&self) -> bool {
-        self.hints.is_figure && !self.rows.omitted.indexes
+        self.hints.options.has_client && !self.rows.omitted.indexes
     }
 
     /// Returns what there is to say about a card, the most important first.

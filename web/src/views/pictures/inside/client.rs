@@ -2,8 +2,8 @@
 
 use super::Drawing;
 use account::answer::Answer;
-use model::{
-    present::pictures::{parts::staging::CardId, rows::request::Request},
+use figures::{
+    read::{request::Request, staging::CardId},
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Hue, Inner, Point, Rect, Ring, Scene, Shape, Style,
         Text, Tone,
@@ -32,7 +32,7 @@ impl Drawing<'_> {
 
     /// Returns the place of your figure.
     pub(super) fn you(&self) -> Option<Rect> {
-        if !self.hints.is_figure {
+        if !self.hints.options.has_client {
             return None;
         }
         let (theme, line) = (&self.theme, self.layout.peers);

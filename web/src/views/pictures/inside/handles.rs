@@ -1,12 +1,12 @@
 //! The handles inside a member: the plug, the chosen revision, and the offers of empty cards.
 
 use super::{Drawing, layout::Detail};
-use crate::views::pictures::handles::{HandleBuilder, Socket};
-use model::{
-    present::pictures::parts::staging::CardId,
+use figures::{
+    gesture::{Gesture, Verb},
+    handles::{HandleBuilder, Socket},
+    options::HandleVisibility,
+    read::staging::CardId,
     scene::{Anchor, Element, ElementKind, HandleId, Hue, Inner, Scene, Style, Text, Tone},
-    state::mode::HandleVisibility,
-    state::{lab::composer::Verb, msg::GestureMsg},
 };
 
 impl Drawing<'_> {
@@ -49,9 +49,9 @@ impl Drawing<'_> {
 
     /// Lets each empty card offer to fill itself, in the place of its summary.
     fn offers(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
-        let (theme, words) = (&self.theme, self.painter.words);
+        let (theme, words) = (&self.theme, self.words);
         let cards = [
-            (CardId::Keys, self.rows.revisions.len(), Verb::Put, words.play.add_key),
+            (CardId::Keys, self.rows.revisions.len(), Verb::Put, words.handles.add_key),
             (CardId::Watchers, self.row.watchers.count(), Verb::Watch, words.play.add_watcher),
             (CardId::Leases, self.inside.leases.count, Verb::Lease, words.play.add_lease),
         ];
@@ -74,8 +74,13 @@ impl Drawing<'_> {
                 Anchor::End,
             );
             scene.elements.retain(|element| element.id != self.id(Inner::Summary(card_id)));
-            let request = handles.composer.with_verb(verb).at_member(Some(self.inside.member));
-            handles.button(scene, button.hue(Hue::You), name, GestureMsg::Send(request));
+
+            handles.button(
+                scene,
+                button.hue(Hue::You),
+                name,
+                Gesture::Send(verb, Some(self.inside.member)),
+            );
         }
     }
 }

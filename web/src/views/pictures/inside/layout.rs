@@ -13,20 +13,20 @@
 //! ```
 
 use super::{database, key_index, leases, raft, wal, watchers};
-use crate::views::pictures::parts::{FOLD_WIDTH, FormFactor, LayoutHints};
+use crate::views::pictures::inside::Hints;
 use engine::{lab::insight::story::Kind, sim::World};
-use model::{
-    present::pictures::{
-        parts::{
-            Omitted,
-            staging::{CardId, staging},
-        },
-        rows::{Capacity, Opened},
+use figures::{
+    layouts::FormFactor,
+    omitted::Omitted,
+    options::{Half, Opened},
+    read::{
+        Capacity,
+        staging::{CardId, staging},
     },
     scene::{Em, Flex, Point, Rect, Theme},
-    stable_sort::Order,
-    state::ui::options::Half,
+    widgets::FOLD_WIDTH,
 };
+use model::stable_sort::Order;
 
 /// The heights of a figure: with all cards, the same on a phone, without the requests, and bare.
 const FIGURE_HEIGHT: Em = Em(34.6);
@@ -123,14 +123,14 @@ pub(super) struct Needs {
 }
 
 impl Needs {
-    fn new(hints: &LayoutHints, opened: Opened, world: &World) -> Needs {
+    fn new(hints: &Hints, opened: Opened, world: &World) -> Needs {
         let story = opened.story.map(|(story, _)| story);
         let kinds = Vec::from_iter(story.iter().flat_map(|it| &it.steps).map(|step| step.kind));
-        let is_play = story.is_none() && !hints.is_guided && !hints.is_figure;
+        let is_play = story.is_none() && !hints.options.has_subject && !hints.options.has_client;
         let is_kept = |card_id: &CardId| !hints.omitted.card(*card_id);
 
         // a lesson's other subjects change with a crash, and that mustn't move the cards
-        let asked = hints.subjects.iter().filter(|it| story.is_none() && PAIR.contains(it));
+        let asked = hints.options.subjects.iter().filter(|it| story.is_none() && PAIR.contains(it));
         let subjects = kinds.iter().map(|kind| staging(*kind).subjects);
         let mut visited = Vec::new();
         add_new(&mut visited, asked.chain(subjects.clone().map(|it| &it[0])), is_kept);
@@ -225,7 +225,7 @@ struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     /// Returns the most detailed plan that fits an area.
-    fn choose(needs: &'a Needs, hints: &LayoutHints, area: Rect) -> Plan<'a> {
+    fn choose(needs: &'a Needs, hints: &Hints, area: Rect) -> Plan<'a> {
         let is_narrow = area.width() < hints.theme.px(NARROW_WIDTH);
         let uniform = |theme, detail| {
             let mut details = [Detail::Summary; BY_RANK.len()];
@@ -238,7 +238,7 @@ impl<'a> Plan<'a> {
         let fits = |plan: &Plan| plan.sections().min_height() <= area.height();
 
         // the files of the WAL need the width
-        let may_grow = hints.is_guided && !needs.shows_segments;
+        let may_grow = hints.options.has_subject && !needs.shows_segments;
         let (largest, width) = if needs.is_bare { LARGE_BARE_TYPE } else { LARGE_TYPE };
         for size in (hints.theme.type_size + 1..=largest).rev() {
             let plan = uniform(hints.theme.with_type_size(size), Detail::Usual);
@@ -361,7 +361,7 @@ impl<'a> Plan<'a> {
     }
 
     /// Arranges you, the margin with the member's circle, and the halves.
-    fn strips(&self, hints: &LayoutHints, form_factor: FormFactor) -> Flex<Slot> {
+    fn strips(&self, hints: &Hints, form_factor: FormFactor) -> Flex<Slot> {
         let (theme, needs) = (&self.theme, self.needs);
         let has_long_wire = hints.omitted.card(CardId::Requests);
         let client = theme.px(if has_long_wire { LONG_CLIENT_WIDTH } else { CLIENT_WIDTH });
@@ -370,7 +370,7 @@ impl<'a> Plan<'a> {
             (0, theme.line_height + theme.stroke, theme.margin, NARROW_SUMMARY_WIDTH)
         } else {
             // without you, only the plug lies before the circle
-            let client = radius + if hints.is_figure { client } else { theme.line_height };
+            let client = radius + if hints.options.has_client { client } else { theme.line_height };
             let margin = if needs.is_bare { theme.tile_height } else { radius + theme.padding };
             (client, margin, theme.px(JUNCTION_WIDTH), SUMMARY_WIDTH)
         };
@@ -382,7 +382,8 @@ impl<'a> Plan<'a> {
         };
         // on a slide, a half without cards leaves its room to the other one
         let half = |half, share| {
-            let is_empty = hints.is_slide && needs.cards.iter().all(|it| it.half() != half);
+            let is_empty =
+                hints.options.fills_stage && needs.cards.iter().all(|it| it.half() != half);
             let strip = Flex::leaf(Slot::Half(half));
             if is_empty { strip } else { strip.width(theme.px(summary)).grow(share) }
         };
@@ -427,12 +428,12 @@ pub(super) struct CardFrames {
 }
 
 impl Layout {
-    pub fn new(hints: &LayoutHints, opened: Opened, world: &World) -> Layout {
+    pub fn new(hints: &Hints, opened: Opened, world: &World) -> Layout {
         let needs = Needs::new(hints, opened, world);
         let step = opened.story.and_then(|(story, done)| story.steps[..done].last());
-        let usual = if hints.omitted.any_card() { &[] } else { hints.subjects };
+        let usual = if hints.omitted.any_card() { &[] } else { hints.options.subjects };
         let subjects = step.map_or(usual, |step| staging(step.kind).subjects);
-        let form_factor = if hints.is_figure || hints.omitted.any_card() {
+        let form_factor = if hints.options.has_client || hints.omitted.any_card() {
             FormFactor::Wide
         } else {
             hints.form_factor(subjects.first().map_or(Half::Log, |card_id| card_id.half()))
@@ -440,7 +441,7 @@ impl Layout {
 
         // a figure or a bare plan stands in the middle of a stage that's too high for it
         let mut area = hints.stage;
-        if hints.is_figure && !hints.is_slide {
+        if hints.options.has_client && !hints.options.fills_stage {
             area = area.at_most(i32::MAX, figure_height(&hints.theme, hints.omitted, area.width()));
         }
         let mut plan = Plan::choose(&needs, hints, area);
@@ -500,7 +501,7 @@ impl CardFrames {
 }
 
 /// Returns how many columns fit into the bodies of the log's cards and the store's.
-fn capacity(plan: &Plan, hints: &LayoutHints, log: Rect, store: Rect) -> Capacity {
+fn capacity(plan: &Plan, hints: &Hints, log: Rect, store: Rect) -> Capacity {
     let theme = &plan.theme;
     let entry = if plan.needs.is_bare { BARE_ENTRY_WIDTH } else { hints.entry_width() };
     let rows = rows_frame(hints, theme, store).width() - theme.px(MIN_REVISION_WIDTH);
@@ -514,7 +515,7 @@ fn capacity(plan: &Plan, hints: &LayoutHints, log: Rect, store: Rect) -> Capacit
 
 /// Returns where the rows of the batch and the database are. They stand below their revisions in the
 /// key index, unless there's none, or too little room for that.
-pub(super) fn rows_frame(hints: &LayoutHints, theme: &Theme, body: Rect) -> Rect {
+pub(super) fn rows_frame(hints: &Hints, theme: &Theme, body: Rect) -> Rect {
     let has_index = !hints.omitted.card(CardId::Keys) && !hints.omitted.card(CardId::Batch);
     let has_room = !hints.has_long_keys && body.width() >= theme.px(MIN_ALIGNED_WIDTH);
     if has_index && has_room { hints.beside_keys(theme, body) } else { body }

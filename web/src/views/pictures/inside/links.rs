@@ -1,13 +1,13 @@
 //! The arrows between the cards. Those that your request is taking are blue.
 
 use super::Drawing;
-use engine::base::SmallSet;
-use engine::lab::{insight::story::Kind, script::TERMINAL};
-use model::{
-    present::{
-        cluster::frame::Role,
-        pictures::parts::staging::{CardId, Link, staging},
-    },
+use account::cluster::frame::Role;
+use engine::{
+    base::SmallSet,
+    lab::{insight::story::Kind, script::TERMINAL},
+};
+use figures::{
+    read::staging::{CardId, Link, staging},
     scene::{
         Anchor, Beat, Element, ElementKind, Hue, Inner, Point, Rect, Scene, Shape, Style, Text,
         Tone,

@@ -39,26 +39,32 @@ mod txn;
 mod wal;
 mod watchers;
 
-use crate::views::pictures::{
+use figures::{
+    Picture,
     handles::HandleBuilder,
-    parts::{LayoutHints, Painter},
-};
-use layout::{CardFrames, Detail};
-pub use layout::{Layout, figure_height};
-use model::{
-    present::pictures::{
+    layouts::LayoutHints,
+    options::Opened,
+    read::{
+        Row, Rows, Source,
+        disks::Disks,
         inside::{Inside, cues::CardCues, your_request},
-        parts::staging::CardId,
-        rows::{Row, Rows, Source},
+        staging::CardId,
     },
     scene::{Id, Inner, Scene, Theme},
+    widgets::Painter,
 };
+use layout::Layout;
+pub use layout::figure_height;
+use layout::{CardFrames, Detail};
+use model::text::Words;
+use std::ops::Deref;
 
 #[derive(Clone, Copy)]
 struct Drawing<'a> {
     painter: Painter<'a>,
+    words: Words,
     theme: Theme,
-    hints: &'a LayoutHints,
+    hints: &'a Hints,
     rows: &'a Rows,
     /// The opened member.
     row: &'a Row,
@@ -67,12 +73,56 @@ struct Drawing<'a> {
     cues: CardCues,
 }
 
-pub fn scene(
+/// What a member's inside is drawn with, besides the options of every picture.
+#[derive(Clone, Copy)]
+pub struct Options {
+    pub words: Words,
+    /// The cards that a lesson or the composed request is about. A story has its own.
+    pub subjects: &'static [CardId],
+    /// A text says what to look at, so that card gets the room.
+    pub has_subject: bool,
+    /// You stand beside the member.
+    pub has_client: bool,
+    /// A half without cards leaves its room to the other one.
+    pub fills_stage: bool,
+}
+
+pub struct Hints {
+    pub layout: LayoutHints,
+    pub options: Options,
+}
+
+impl Deref for Hints {
+    type Target = LayoutHints;
+
+    fn deref(&self) -> &LayoutHints {
+        &self.layout
+    }
+}
+
+/// Reads as much of a member as its cards have room for, and draws it.
+pub fn draw(
+    source: &Source,
+    opened: Opened,
+    hints: &Hints,
+    disks: &mut Disks,
+    mut handles: Option<HandleBuilder>,
+) -> Picture {
+    let layout = Layout::new(hints, opened, source.timeline.world());
+    let (words, rows) = (hints.options.words, Rows::read(source, layout.capacity, disks));
+    let painter =
+        Painter { theme: layout.theme, words: words.pictures(), names: &rows.short_names() };
+    let scene = scene(words, painter, source, &rows, &layout, hints, handles.as_mut());
+    Picture { form_factor: layout.form_factor, ..Picture::new(source, rows, scene, handles) }
+}
+
+fn scene(
+    words: Words,
     painter: Painter,
     source: &Source,
     rows: &Rows,
     layout: &Layout,
-    hints: &LayoutHints,
+    hints: &Hints,
     handles: Option<&mut HandleBuilder>,
 ) -> Scene {
     let height = layout.disk.bottom.max(hints.stage.height());
@@ -81,13 +131,14 @@ pub fn scene(
     let Some(row) = rows.row(inside.member) else { return scene };
     let drawing = Drawing {
         painter,
+        words,
         theme: painter.theme,
         hints,
         rows,
         row,
         inside,
         layout,
-        cues: CardCues::new(rows, row, hints.is_guided),
+        cues: CardCues::new(rows, row, hints.options.has_subject),
     };
 
     drawing.machine(&mut scene);
@@ -100,7 +151,7 @@ pub fn scene(
         }
         drawing.card(&mut scene, frames);
     }
-    if hints.is_guided {
+    if hints.options.has_subject {
         drawing.ties(&mut scene);
     }
     if layout.needs.is_bare {

@@ -2,19 +2,17 @@
 //! A partition is a gap in that bar.
 
 use super::Drawing;
-use crate::views::pictures::parts::{FormFactor, member::state_word};
 use engine::base::MachineId;
-use model::{
-    present::pictures::{
-        parts::staging::CardId,
-        rows::{Piece, Row},
-    },
+use figures::{
+    layouts::FormFactor,
+    read::{Piece, Row, staging::CardId},
     scene::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Em, Flight, Hue, Inner, MotionPath,
         Origin, Rect, Scale, Scene, Shape, Style, Text, Tone,
     },
-    stable_sort::Order,
+    widgets::member::state_word,
 };
+use model::stable_sort::Order;
 
 /// The room for the opened member's role and term.
 const OWN_WIDTH: Em = Em(11.5);

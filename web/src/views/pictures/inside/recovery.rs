@@ -2,10 +2,10 @@
 //! changes then stand in the place of the key index.
 
 use super::Drawing;
-use model::{
-    present::pictures::{
-        parts::staging::{CardId, Link},
-        rows::log::Entry,
+use figures::{
+    read::{
+        log::Entry,
+        staging::{CardId, Link},
     },
     scene::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Rect, Scene, Shape,

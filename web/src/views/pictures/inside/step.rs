@@ -3,8 +3,8 @@
 
 use super::Drawing;
 use engine::lab::insight::story::Kind;
-use model::{
-    present::pictures::parts::staging::{CardId, Facet, Link, staging},
+use figures::{
+    read::staging::{CardId, Facet, Link, staging},
     scene::{
         Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Id, Inner, Origin, Point, Rect,
         Scene, Shape, Style, Text, Tone,
@@ -70,7 +70,7 @@ impl Drawing<'_> {
     /// Returns what a step finds or decides, if no card's contents show that.
     #[expect(clippy::wildcard_enum_match_arm, reason = "any other step changes what a card holds")]
     pub(super) fn decision(&self, card_id: CardId) -> Option<String> {
-        let words = self.painter.words;
+        let words = self.words;
         let script = self.rows.script.as_ref()?;
         if script.step.kind == Kind::Ready && card_id == CardId::Log {
             return self.unseen_sending();
@@ -95,11 +95,11 @@ impl Drawing<'_> {
 
     /// Says where entries are going, if the picture has no peers to show that.
     fn unseen_sending(&self) -> Option<String> {
-        let words = self.painter.words;
+        let words = self.words;
         let own = self.rows.network.messages.iter().filter(|it| it.from == self.inside.member);
         let receivers = Vec::from_iter(own.filter(|it| !it.entries.is_empty()).map(|it| it.to));
         let is_unseen = self.hints.omitted.any_card() && !receivers.is_empty();
-        is_unseen.then(|| words.inside.sending_to(&names(words, &receivers)))
+        is_unseen.then(|| words.inside.sending_to(&names(words.pictures(), &receivers)))
     }
 
     /// Frames what is being read. The rows that a watcher still has to read get a bracket and a word.

@@ -2,8 +2,8 @@
 //! took. Two that race stand side by side.
 
 use crate::views::pictures::{
+    details::{Detail, cells},
     inside::closeup::{CloseUp, CloseUpBuilder, Source},
-    parts::details::{Detail, cells},
 };
 use account::Part;
 use engine::{
@@ -13,19 +13,19 @@ use engine::{
     },
     lab::script::TERMINAL,
 };
-use model::{
-    present::{
-        entry,
-        pictures::{
-            closeup::{
-                focus::short_names,
-                txn::{Decision, Found, Txn, last_up_to},
-            },
-            parts::{Label, label},
-        },
+use figures::{
+    options::Choice,
+    read::entry::{
+        content as entry,
+        label::{self, Label},
     },
     scene::{Anchor, Beat, CubicBezier, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
-    state::ui::options::Choice,
+};
+use model::{
+    present::pictures::closeup::{
+        focus::short_names,
+        txn::{Decision, Found, Txn, last_up_to},
+    },
     text::Words,
 };
 

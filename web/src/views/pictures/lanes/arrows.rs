@@ -6,23 +6,21 @@ use super::{
     chart::{FAINT_LINE, STRONG_LINE, Spot, id},
     wordings,
 };
-use engine::base::SmallSet;
+use account::cluster::message::Class;
 use engine::{
+    base::SmallSet,
     etcd::raft::MessageType,
     sim::{Loss, PacketId, PacketKind},
 };
-use model::{
-    present::{
-        cluster::message::Class,
-        pictures::{
-            lanes::message::{Emphasis, End, Gist, Message},
-            ring::Phrase,
-        },
-    },
+use figures::{
+    read::intent::Phrase,
     scene::{
         Anchor, Control, CubicBezier, Element, Em, Flight, Hue, Id, Layer, MotionPath, Point,
         PointF, Polyline, Rect, Shape, Style, Text,
     },
+};
+use model::{
+    present::pictures::lanes::message::{Emphasis, End, Gist, Message},
     stable_sort::Order,
 };
 

@@ -10,9 +10,9 @@ use engine::{
     lab::insight::spans::{MemberState, SentRequest},
     sim::Peer,
 };
+use figures::scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone};
 use model::{
     present::pictures::lanes::{Activity, Bar, Wait, request::RequestView},
-    scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
     stable_sort::Order,
 };
 

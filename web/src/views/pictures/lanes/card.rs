@@ -2,22 +2,22 @@
 
 use super::wordings::{ended, name};
 use crate::ui::{icon, send};
+use account::cluster::{message::Class, response_brief};
 use engine::{
     lab::script::syntax::print,
     sim::{Body, MomentId, timeline::Timeline},
 };
+use figures::{
+    read::entry::label::Label,
+    text::{Exact, bidi::isolate_arguments, latency},
+};
 use model::{
     present::{
-        bidi::isolate_arguments,
-        cluster::{message::Class, response_brief},
-        pictures::{
-            lanes::{LanesView, message::Message},
-            parts::Label,
-        },
+        pictures::lanes::{LanesView, message::Message},
         tools::why::{Happened, decision_lines},
     },
     state::{msg::Msg, ui::lanes::LanesMsg},
-    text::{Exact, Words, latency},
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -1,18 +1,18 @@
 //! What every diagram of lanes is made of: lines with names, bars on them, and labels that keep out
 //! of each other's way.
 
-use crate::views::pictures::parts::whole_or_cut;
 use engine::{
     lab::script::TERMINAL,
     sim::{ClientId, Peer},
 };
-use model::{
+use figures::{
     scene::{
         Anchor, Element, ElementKind, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Text,
         Theme,
     },
-    text::Words,
+    widgets::whole_or_cut,
 };
+use model::text::Words;
 
 const NAME_WIDTH: Em = Em(3.7);
 const NARROW_NAME_WIDTH: Em = Em(2.5);

@@ -11,10 +11,8 @@ use engine::{
     lab::insight::faults::Fault,
     sim::{Peer, Reach},
 };
-use model::{
-    present::pictures::lanes::side,
-    scene::{Anchor, Element, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
-};
+use figures::scene::{Anchor, Element, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone};
+use model::present::pictures::lanes::side;
 
 const MIN_TICK_DISTANCE: Em = Em(7.0);
 /// More faults than this would only darken the picture. The table has them all.

@@ -6,14 +6,11 @@ use engine::{
     lab::script::TERMINAL,
     sim::history::{Value, brief},
 };
-use model::{
-    present::tools::history::HistoryView,
-    scene::{
-        Anchor, Control, CubicBezier, Element, Em, Hue, Id, Layer, Point, Rect, Scene, Shape,
-        Style, Text, Theme, Tone,
-    },
-    text::Words,
+use figures::scene::{
+    Anchor, Control, CubicBezier, Element, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style,
+    Text, Theme, Tone,
 };
+use model::{present::tools::history::HistoryView, text::Words};
 
 const MIN_PITCH: Em = Em(3.6);
 const MAX_PITCH: Em = Em(8.0);

@@ -18,19 +18,21 @@ pub mod table;
 mod view;
 mod wordings;
 
-use crate::views::pictures::parts::member::{body, state_word};
-use account::steps::{Rank, StepKind};
+use account::{
+    cluster::frame::Frame,
+    steps::{Rank, StepKind},
+};
 use chart::Chart;
 use engine::{base::Time, lab::insight::spans::MemberState, sim::Peer};
-use model::{
-    present::{
-        cluster::frame::Frame,
-        pictures::lanes::{Activity, Bar, LanesView, side},
-    },
+use figures::{
     scene::{
         Anchor, Control, Element, ElementKind, Em, Hue, Layer, Point, Rect, Scene, Style, Text,
         Theme, Tone,
     },
+    widgets::member::{body, state_word},
+};
+use model::{
+    present::pictures::lanes::{Activity, Bar, LanesView, side},
     text::Words,
 };
 
@@ -150,7 +152,7 @@ impl LanesBuilder<'_> {
                     self.chart.client(nth, client, self.view.names.client(client), y)
                 }
                 Peer::Member(id) if let Some(member) = frame.member(id) => {
-                    let name = format!("{id}, {}", state_word(self.words, member));
+                    let name = format!("{id}, {}", state_word(self.words.pictures(), member));
                     let mut circle = body(member, circle).control(Control::Button(name));
                     // at the start of a lane, the present role would pass for the first one
                     if self.view.steps().any(|it| matches!(it.kind, StepKind::Elected { .. })) {

@@ -1,14 +1,12 @@
 //! The lanes as tables: the same window in words and numbers.
 
 use super::wordings;
-use crate::views::pictures::parts::details::{Detail, cells};
+use crate::views::pictures::details::{Detail, cells};
 use engine::{base::Time, lab::script::syntax::print, sim::Peer};
+use figures::text::{Exact, bidi::isolate_arguments};
 use model::{
-    present::{
-        bidi::isolate_arguments,
-        pictures::lanes::{Activity, Bar, LanesView, request::RequestView},
-    },
-    text::{Exact, Words},
+    present::pictures::lanes::{Activity, Bar, LanesView, request::RequestView},
+    text::Words,
 };
 
 const MAX_ROWS: usize = 200;

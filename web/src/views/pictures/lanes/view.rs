@@ -9,13 +9,14 @@ use crate::{
         send,
     },
     views::pictures::{
+        details::detail,
         inside::closeup,
         pace::{Pacer, Playing},
-        parts::details::detail,
         player::Player,
     },
 };
 use account::{
+    cluster::frame::Frame,
     steps::{Step, StepKind},
     survey::needs_login,
 };
@@ -25,22 +26,19 @@ use engine::{
     lab::script::{TERMINAL, syntax::print},
     sim::Action,
 };
+use figures::{options::Selection, scene::Id, text::Span};
 use model::{
-    present::{
-        cluster::frame::Frame,
-        pictures::lanes::{
-            LanesView,
-            episode::{Episode, EpisodeKind},
-        },
+    present::pictures::lanes::{
+        LanesView,
+        episode::{Episode, EpisodeKind},
     },
-    scene::Id,
     state::{
         State,
-        lab::{Lab, Selection, terminal::scrollback::FIRST},
+        lab::{Lab, terminal::scrollback::FIRST},
         msg::Msg,
         ui::lanes::{LanesMsg, LanesState, Scope, Window},
     },
-    text::{Span, Words},
+    text::Words,
 };
 use yew::prelude::*;
 

@@ -1,7 +1,9 @@
 //! What the lanes say. Where room may be short, there are several wordings, the best first.
 
-use crate::views::pictures::parts::answer_or_face;
-use account::steps::{Step, StepKind, rounds::Reason};
+use account::{
+    cluster::message::Class,
+    steps::{Step, StepKind, rounds::Reason},
+};
 use engine::{
     base::Time,
     etcd::server::Request,
@@ -11,23 +13,24 @@ use engine::{
     },
     sim::{Event, PacketKind},
 };
-use model::{
-    present::{
-        cluster::message::Class,
-        pictures::{
-            lanes::{
-                Activity, Bar, LanesView, Wait,
-                episode::EpisodeKind,
-                message::{End, Gist, Message},
-                request::RequestView,
-            },
-            parts::{Label, label},
-            ring::Phrase,
-            rows::narration::Remark,
-        },
+use figures::{
+    read::{
+        entry::label::{self, Label},
+        intent::Phrase,
+        narration::Remark,
     },
     scene::{Text, Tone},
-    text::{Exact, Words, latency},
+    text::{Exact, latency},
+    widgets::answer_or_face,
+};
+use model::{
+    present::pictures::lanes::{
+        Activity, Bar, LanesView, Wait,
+        episode::EpisodeKind,
+        message::{End, Gist, Message},
+        request::RequestView,
+    },
+    text::Words,
 };
 
 /// A longer key is named by its last part.
@@ -183,7 +186,7 @@ pub(super) fn of_message(
     {
         of_request(request).map(Text::literal).into()
     } else if is_last && let Some(answer) = request.and_then(|it| it.answer.as_ref()) {
-        vec![answer_or_face(words, answer)]
+        vec![answer_or_face(words.pictures(), answer)]
     } else if view.steps().any(|it| {
         Some(it.moment) == message.ended() && matches!(it.kind, StepKind::Received { .. })
     }) {

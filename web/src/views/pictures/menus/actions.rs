@@ -1,9 +1,10 @@
 //! What can be done with a thing of the cluster, and the bar that offers it for a link, a message or
 //! a client. Each action is a command of the command language.
 
-use crate::{
-    ui::{icon, send, translatable},
-    views::pictures::parts::{content::answer_text, member::state_word},
+use crate::ui::{icon, send, translatable};
+use account::cluster::{
+    frame::{Frame, MemberView, PacketView, Role, Standing},
+    sides,
 };
 use engine::{
     base::{MachineId, Time},
@@ -11,17 +12,16 @@ use engine::{
     lab::script::{Command, LinkAction},
     sim::{Action, Peer},
 };
+use figures::{
+    layouts::ring::link_quality,
+    options::Selection,
+    text::{Span, answer_text, size},
+    widgets::member::state_word,
+};
 use model::{
-    present::{
-        cluster::frame::{Frame, LinkView, MemberView, PacketView, Role, Standing},
-        menus::{toggle_link_loss, toggle_slowness},
-        pictures::handles::sides,
-    },
-    state::{
-        lab::Selection,
-        msg::{GestureMsg, Msg},
-    },
-    text::{Span, Words, size},
+    present::menus::{toggle_link_loss, toggle_slowness},
+    state::msg::{GestureMsg, Msg},
+    text::Words,
 };
 use yew::prelude::*;
 
@@ -105,7 +105,7 @@ pub fn offer(words: Words, frame: &Frame, selection: Selection) -> Option<Offer>
             if let Some(request) = &client.waits {
                 detail = format!("{detail} · {}", words.stage.asks(request));
             } else if let Some(answer) = &client.last {
-                detail = format!("{detail} · {}", answer_text(words, answer));
+                detail = format!("{detail} · {}", answer_text(words.pictures(), answer));
             }
             let (me, member) = (Peer::Client(id), Peer::Member(client.endpoint));
             let (label, action) = match client.paused {
@@ -164,10 +164,10 @@ fn of_member(words: Words, frame: &Frame, view: &MemberView) -> Offer {
 
     let detail = match (&view.crash, up) {
         (Some(crash), _) => crash.clone(),
-        (None, false) => state_word(words, view).to_string(),
+        (None, false) => state_word(words.pictures(), view).to_string(),
         (None, true) => {
             let term = stage.term(view.term);
-            format!("{} · {term}", state_word(words, view))
+            format!("{} · {term}", state_word(words.pictures(), view))
         }
     };
     Offer { title: view.id.to_string(), id: format!("{:x}", view.member), detail, actions }
@@ -181,7 +181,7 @@ fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
         (true, false, _) => words.stage.cut_one_way(&from, &to),
         (false, true, _) => words.stage.cut_one_way(&to, &from),
         (false, false, true) => words.stage.held_state.to_string(),
-        (false, false, false) => link_quality(words, link).unwrap_or_default().into(),
+        (false, false, false) => link_quality(words.pictures(), link).unwrap_or_default().into(),
     };
     let mut actions = link_actions(words, frame, link.a, link.b);
     if let (Peer::Member(a), Peer::Member(b)) = (link.a, link.b) {
@@ -196,16 +196,6 @@ fn of_link(words: Words, frame: &Frame, a: Peer, b: Peer) -> Option<Offer> {
             .filter_map(|(from, to)| cut_direction(words, frame, from, to)),
     );
     Some(Offer { title: format!("{from} – {to}"), id: String::new(), detail: state, actions })
-}
-
-/// Returns the word for a link that works badly.
-pub fn link_quality(words: Words, link: &LinkView) -> Option<&'static str> {
-    match (link.is_slow, link.is_lossy) {
-        (true, true) => Some(words.stage.slow_and_lossy_state),
-        (true, false) => Some(words.stage.slow_state),
-        (false, true) => Some(words.stage.lossy_state),
-        (false, false) => None,
-    }
 }
 
 /// Returns the line of a member's menu that makes its link to another one slow, or fast again.

@@ -7,14 +7,15 @@ use crate::ui::{
     popover::{Picker, Popover},
     send,
 };
-use account::Part;
+use account::{
+    Part,
+    cluster::frame::{Frame, MemberView, Standing},
+};
 use engine::{base::MachineId, sim::Peer};
+use figures::{options::Selection, scene::ElementKind};
 use model::{
-    present::cluster::frame::{Frame, MemberView, Standing},
-    scene::ElementKind,
     state::{
         State,
-        lab::Selection,
         msg::{GestureMsg, Msg, StoryMsg},
         story::stories::StoryId,
         ui::level::Level,

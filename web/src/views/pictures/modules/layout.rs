@@ -8,10 +8,8 @@
 //!  └→ Store → Database WAL         Peers       Store → Database Peers
 //! ```
 
-use model::{
-    present::pictures::modules::{Channel, Module},
-    scene::{Em, Point, Rect, TYPE_SIZE, Theme},
-};
+use figures::scene::{Em, Point, Rect, TYPE_SIZE, Theme};
+use model::present::pictures::modules::{Channel, Module};
 
 /// A module's left and right edge, in thousandths of the width, and its first and last row.
 type Cell = ([i32; 2], [i32; 2]);

@@ -4,22 +4,20 @@
 mod layout;
 mod request;
 
-use super::{
-    handles::HandleBuilder,
-    parts::{LayoutHints, Painter},
-};
 use engine::base::MachineId;
-use layout::Layout;
-use model::{
-    present::pictures::{
-        modules::{APPLIERS, Channel, Leg, Module, Modules, Verdict},
-        parts::{Diagram, Disks, Omitted},
-        rows::{Capacity, Rows, Source},
-    },
+use figures::{
+    layouts::LayoutHints,
+    omitted::Diagram,
+    read::{Capacity, Rows, Source, disks::Disks},
     scene::{
         Anchor, CubicBezier, Element, ElementKind, Flight, Hue, Id, Layer, MotionPath, Rect, Scene,
         Shape, Style, Text, Theme, Tone,
     },
+    widgets::Painter,
+};
+use layout::Layout;
+use model::{
+    present::pictures::modules::{APPLIERS, Channel, Leg, Module, Modules, Verdict},
     state::State,
     text::Words,
 };
@@ -71,7 +69,6 @@ pub fn draw(
     source: &Source,
     hints: &LayoutHints,
     disks: &mut Disks,
-    _: Option<&mut HandleBuilder>,
 ) -> (Rows, Scene) {
     let rows = Rows::read(source, CAPACITY, disks);
     let layout = Layout::new(&hints.theme, hints.stage);
@@ -83,7 +80,12 @@ pub fn draw(
     let request = rows.request.as_ref().filter(|it| Some(it.began) == began);
     let modules = Modules::new(source.timeline, opened.member, opened.story);
     let drawing = Drawing {
-        painter: Painter { theme: layout.theme, words, names: &request::short_names(request) },
+        words,
+        painter: Painter {
+            theme: layout.theme,
+            words: words.pictures(),
+            names: &request::short_names(request),
+        },
         small: layout.theme.with_type_size(layout.theme.type_size * 7 / 8),
         source,
         member: opened.member,
@@ -116,7 +118,7 @@ pub fn draw(
 
 /// Returns the words for the open step of a story, if the figure is on the stage and has its own.
 pub fn caption(words: Words, state: &State) -> Option<String> {
-    if Omitted::on_stage(state).diagram != Some(Diagram::Modules) {
+    if model::present::stage::omitted(state).diagram != Some(Diagram::Modules) {
         return None;
     }
     let cursor = state.mode().story?;
@@ -134,6 +136,7 @@ enum Use {
 
 struct Drawing<'a> {
     painter: Painter<'a>,
+    words: Words,
     /// The type of the appliers and the channels.
     small: Theme,
     source: &'a Source<'a>,
@@ -218,7 +221,7 @@ impl Drawing<'_> {
         let id = self.id(Layer::Frames, "module", module as usize);
         let mut card = Element::new(id, rect, Shape::Box(theme.card_radius), style).hue(hue);
 
-        let title = Text::words(self.painter.words.modules.name(module)).bold();
+        let title = Text::words(self.words.modules.name(module)).bold();
         let (note, alias) = self.note(module);
         let note = theme
             .fit(note.into_iter().chain([Text::literal(name).tone(Tone::Muted)]), rect.width());
@@ -244,7 +247,7 @@ impl Drawing<'_> {
 
     /// Returns the wordings that take the place of a card's name in etcd, and what a lesson finds them by.
     fn note(&self, module: Module) -> (Vec<Text>, Option<String>) {
-        let (text, modules) = (&self.painter.words.modules, self.modules);
+        let (text, modules) = (&self.words.modules, self.modules);
         let blue = |text: Text| vec![text.tone(Tone::Hue)];
         match (module, modules.index, modules.revision, &modules.transfer) {
             (Module::Raft, Some(index), ..) => {

@@ -3,17 +3,19 @@
 use super::{Drawing, layout::TILE_SIDE};
 use account::{answer::Answer, survey::servers};
 use engine::lab::script::TERMINAL;
-use model::{
-    present::pictures::{
-        modules::{Cargo, Leg, Module},
-        parts::short_names::{Drawn, ShortNames, WrittenAt},
-        rows::{clients::Client, log::Entry, request::Request},
+use figures::{
+    read::{
+        clients::Client,
+        entry::short_names::{Drawn, ShortNames, WrittenAt},
+        log::Entry,
+        request::Request,
     },
     scene::{
         Anchor, CubicBezier, Element, ElementKind, Hue, Layer, Origin, Rect, Scene, Shape, Style,
         Text, Tone,
     },
 };
+use model::present::pictures::modules::{Cargo, Leg, Module};
 
 pub(super) fn short_names(request: Option<&Request>) -> ShortNames {
     let mut drawn = Drawn::default();

@@ -2,8 +2,8 @@
 //! browser can usually draw a frame without the page's main thread.
 
 use crate::browser::dom;
+use figures::scene::{Keyframes, Pose};
 use js_sys::{Array, Object};
-use model::scene::{Keyframes, Pose};
 use wasm_bindgen::prelude::*;
 
 /// The curve of `ease` in `web/model/src/scene/actor.rs`.

@@ -15,7 +15,7 @@ pub fn url(pet: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::{SYMBOLS, url};
-    use model::scene::PETS;
+    use figures::read::entry::label::PETS;
 
     #[test]
     fn every_pet_has_a_face_and_every_face_a_pet() {

@@ -14,12 +14,12 @@ mod tags;
 use crate::{browser::dom, ui::translatable};
 use engine::base::{MachineId, Time};
 pub use faces::url as face_url;
+use figures::{
+    gesture::{Gesture, Gestures},
+    scene::{Clock, Control, Element, ElementKind, Id, Pace, Scene, Transition},
+};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use model::{
-    scene::{Clock, Control, Element, ElementKind, Gestures, Id, Pace, Scene, Transition},
-    state::msg::GestureMsg,
-};
 use nodes::Nodes;
 use pointer::PointerInput;
 use std::{cell::RefCell, rc::Rc};
@@ -71,7 +71,7 @@ pub struct PlayerProps {
     #[prop_or_default]
     pub gestures: Rc<Gestures>,
     #[prop_or_default]
-    pub on_gesture: Callback<GestureMsg>,
+    pub on_gesture: Callback<Gesture>,
 }
 
 #[derive(Default)]
@@ -89,7 +89,7 @@ pub enum PlayerMsg {
     Swap,
     Chosen(Id),
     Opened(MachineId),
-    Gesture(GestureMsg),
+    Gesture(Gesture),
 }
 
 impl Component for Player {

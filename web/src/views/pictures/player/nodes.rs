@@ -6,10 +6,8 @@ use super::{
 };
 use crate::browser::dom;
 use engine::base::SmallMap;
-use model::{
-    scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose},
-    stable_sort::Order,
-};
+use figures::scene::{Actor, Clock, Element, ElementKind, HandleId, Id, Keyframes, Point, Pose};
+use model::stable_sort::Order;
 use std::{collections::BTreeMap, rc::Rc};
 
 /// How far above or below a handle the pointer may be.

@@ -2,11 +2,11 @@
 
 use super::nodes::Nodes;
 use crate::browser::dom;
-use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use model::{
-    scene::{Clock, Drag, ElementKind, Gestures, Id, Point, Scene, Transition},
-    state::{lab::composer::Composer, msg::GestureMsg},
+use figures::{
+    gesture::{Drag, Gesture, Gestures},
+    scene::{Clock, ElementKind, Id, Point, Scene, Transition},
 };
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, EventTarget, KeyboardEvent, PointerEvent};
@@ -29,11 +29,11 @@ pub(super) struct PointerInput {
 struct Press {
     pointer: i32,
     drag: Drag,
-    before: Composer,
-    previewed: Option<GestureMsg>,
+    revert: Option<Gesture>,
+    previewed: Option<Gesture>,
 }
 
-type Handler = fn(&mut PointerInput, &Event) -> Option<GestureMsg>;
+type Handler = fn(&mut PointerInput, &Event) -> Option<Gesture>;
 
 impl PointerInput {
     pub fn new(svg: web_sys::Element, nodes: Rc<RefCell<Option<Nodes>>>) -> PointerInput {
@@ -52,10 +52,7 @@ impl PointerInput {
     }
 
     /// Listens at the window for whatever Yew must not see first.
-    pub fn listen(
-        input: &Rc<RefCell<PointerInput>>,
-        on: &Callback<GestureMsg>,
-    ) -> Vec<EventListener> {
+    pub fn listen(input: &Rc<RefCell<PointerInput>>, on: &Callback<Gesture>) -> Vec<EventListener> {
         let svg = input.borrow().svg.clone();
         let window = dom::window();
         let handlers: [(&EventTarget, &str, Handler); 14] = [
@@ -134,7 +131,7 @@ impl PointerInput {
         }
     }
 
-    fn on_hover_or_focus(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_hover_or_focus(&mut self, event: &Event) -> Option<Gesture> {
         self.pointed = if event.type_().ends_with("out") { None } else { self.element_at(event) };
         // the focus stays on a member after its menu, where its links would look like a fault
         self.pointed.take_if(|id| event.type_() == "focusin" && id.kind == ElementKind::Member);
@@ -142,7 +139,7 @@ impl PointerInput {
         None
     }
 
-    fn on_move(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_move(&mut self, event: &Event) -> Option<Gesture> {
         let event: &PointerEvent = event.dyn_ref()?;
         let is_pressed = event.buttons() != 0;
         // scissors that hid between the press and the release would lose their click
@@ -158,7 +155,7 @@ impl PointerInput {
         None
     }
 
-    fn on_press(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_press(&mut self, event: &Event) -> Option<Gesture> {
         let event: &PointerEvent = event.dyn_ref()?;
         // a second finger wants to zoom
         if !event.is_primary() || event.button() != 0 {
@@ -166,12 +163,12 @@ impl PointerInput {
         }
         self.has_moved = false;
         let drag = self.gestures.grab(self.element_at(event).as_ref(), self.place(event))?;
-        let before = self.gestures.composer.clone();
-        self.press = Some(Press { pointer: event.pointer_id(), drag, before, previewed: None });
+        let revert = self.gestures.revert.clone();
+        self.press = Some(Press { pointer: event.pointer_id(), drag, revert, previewed: None });
         None
     }
 
-    fn on_drag(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_drag(&mut self, event: &Event) -> Option<Gesture> {
         let pointer = self.press.as_ref()?.pointer;
         let to =
             self.place(event.dyn_ref().filter(|it: &&PointerEvent| it.pointer_id() == pointer)?);
@@ -189,7 +186,7 @@ impl PointerInput {
         (press.previewed.replace(msg.clone()).as_ref() != Some(&msg)).then_some(msg)
     }
 
-    fn on_release(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn on_release(&mut self, event: &Event) -> Option<Gesture> {
         // another finger may have touched the page beside the picture
         if event.dyn_ref::<PointerEvent>()?.pointer_id() != self.press.as_ref()?.pointer {
             return None;
@@ -204,13 +201,13 @@ impl PointerInput {
     }
 
     /// Ends the drag, and returns the message that takes its preview back.
-    fn cancel(&mut self) -> Option<GestureMsg> {
-        let Press { before, previewed, .. } = self.press.take()?;
+    fn cancel(&mut self) -> Option<Gesture> {
+        let Press { revert, previewed, .. } = self.press.take()?;
         self.draw();
-        previewed.map(|_| GestureMsg::Adjust(before))
+        previewed.and(revert)
     }
 
-    fn escape(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn escape(&mut self, event: &Event) -> Option<Gesture> {
         event
             .dyn_ref::<KeyboardEvent>()
             .filter(|it| self.press.is_some() && it.key() == "Escape")?;
@@ -219,20 +216,20 @@ impl PointerInput {
     }
 
     /// Browsers ignore `touch-action` on the parts of an SVG.
-    fn keep_from_scrolling(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn keep_from_scrolling(&mut self, event: &Event) -> Option<Gesture> {
         if self.press.is_some() && event.cancelable() {
             event.prevent_default();
         }
         None
     }
 
-    fn click(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn click(&mut self, event: &Event) -> Option<Gesture> {
         let msg = self.gestures.handles.get(&self.element_at(event)?)?.tap.clone()?;
         event.prevent_default();
         Some(msg)
     }
 
-    fn key(&mut self, event: &Event) -> Option<GestureMsg> {
+    fn key(&mut self, event: &Event) -> Option<Gesture> {
         let pressed =
             event.dyn_ref::<KeyboardEvent>().filter(|it| !it.alt_key() && !it.meta_key())?.key();
         if matches!(pressed.as_str(), "Enter" | " ") {

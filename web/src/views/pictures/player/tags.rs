@@ -6,13 +6,13 @@ use super::{
 };
 use crate::{browser::dom, ui::prose::escape};
 use engine::base::MachineId;
+use figures::scene::{
+    Anchor, Caption, Clock, Control, Element, ElementKind, Font, Glyph, Id, Inner, Layer, Pose,
+    Scene, Shape, Style, Transition,
+};
 use model::{
-    scene::{
-        Anchor, Caption, Clock, Control, Element, ElementKind, Font, Glyph, Id, Inner, Layer, Pose,
-        Scene, Shape, Style, Transition,
-    },
     stable_sort::Order,
-    state::ui::level::MapPart,
+    state::ui::level::{Level, MapPart},
 };
 use yew::{prelude::*, virtual_dom::VTag};
 
@@ -240,7 +240,7 @@ fn resting(element: &Element) -> Html {
 /// Returns the name by which a lesson's term finds a part of a member.
 fn part(kind: &ElementKind) -> Option<&'static str> {
     let ElementKind::Inner(Inner::Zone(card_id)) = kind else { return None };
-    MapPart::opening(card_id.level()).map(|part| part.name)
+    MapPart::opening(Level::of_card(*card_id)).map(|part| part.name)
 }
 
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.

@@ -2,18 +2,18 @@
 //! and then bends to the revision that it's about.
 
 use super::{Canvas, card::Socket, id, program_name};
-use crate::views::pictures::parts::store::StoreFrames;
 use account::answer::Answer;
 use engine::base::{Bytes, NOWHERE};
-use model::{
-    present::pictures::programs::{
-        ProgramView, Stream,
-        traffic::{Traffic, TrafficKind},
-    },
+use figures::{
     scene::{
         Anchor, CubicBezier, Element, Flight, Hue, Layer, MotionPath, Point, Rect, Shape, Style,
         Text, Tone,
     },
+    widgets::store::StoreFrames,
+};
+use model::present::pictures::programs::{
+    ProgramView, Stream,
+    traffic::{Traffic, TrafficKind},
 };
 
 /// A flight follows its curve in this many straight pieces.
@@ -111,7 +111,7 @@ impl<'a> Canvas<'a> {
             Some(Stream::Watch(_, Some(start)))
                 if program.belief.as_ref().is_none_or(|it| it.own_key.is_none()) =>
             {
-                Some(Text::words(text.watch_from(start)))
+                Some(Text::words(self.painter.words.store.watch_from(start)))
             }
             Some(Stream::Watch(..) | Stream::KeepAlive) | None => None,
         };

@@ -9,10 +9,13 @@ use engine::{
     etcd::etcdctl::example::{Example, Side},
     lab::script::TERMINAL,
 };
+use figures::{
+    scene::{Anchor, Element, Font, Hue, Layer, Rect, Shape, Style, Text, Tone},
+    text::Span,
+};
 use model::{
     present::pictures::programs::{Card, ProgramView, code},
-    scene::{Anchor, Element, Font, Hue, Layer, Rect, Shape, Style, Text, Tone},
-    text::{Span, Words},
+    text::Words,
 };
 
 /// The strip below a card in which one program's cable runs.

@@ -2,15 +2,13 @@
 
 use super::{Canvas, id, program_name, wordings::cut};
 use engine::base::Time;
-use model::{
-    present::pictures::{
-        parts::label,
-        programs::{
-            belief::is_passive,
-            chart::{BeliefChart, Lane, LaneSubject, Milestone, Stretch},
-        },
-    },
+use figures::{
+    read::entry::label,
     scene::{Anchor, Element, Em, Hue, Layer, Rect, Shape, Style, Text},
+};
+use model::present::pictures::programs::{
+    belief::is_passive,
+    chart::{BeliefChart, Lane, LaneSubject, Milestone, Stretch},
 };
 
 const NAME_WIDTH: Em = Em(6.5);

@@ -1,13 +1,11 @@
 //! Divides the stage: the cards, the way to etcd, the store, and the chart of beliefs.
 
-use crate::views::pictures::parts::store::StoreSize;
-use model::{
-    present::pictures::{
-        parts::Omitted,
-        programs::{Capacity, Card, ProgramsView, code},
-    },
+use figures::{
+    omitted::Omitted,
     scene::{Em, Flex, Font, Rect, TYPE_SIZE, Theme},
+    widgets::store::StoreSize,
 };
+use model::present::pictures::programs::{Capacity, Card, ProgramsView, code};
 
 /// A narrower stage has smaller boxes.
 const WIDE_STAGE: Em = Em(43.0);

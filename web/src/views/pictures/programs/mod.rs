@@ -21,23 +21,22 @@ mod table;
 mod view;
 mod wordings;
 
-use crate::views::pictures::parts::Painter;
-use engine::base::SmallMap;
-use engine::{base::Time, etcd::etcdctl::example::Example};
-use layout::Layout;
-pub use menus::offers;
-use model::{
-    present::pictures::{
-        parts::{
-            Omitted,
-            short_names::{Drawn, ShortNames, WrittenAt},
-        },
-        programs::{Capacity, ProgramId, ProgramsView, history::ClientHistory},
-    },
+use engine::{
+    base::{SmallMap, Time},
+    etcd::etcdctl::example::Example,
+};
+use figures::{
+    read::entry::short_names::{Drawn, ShortNames, WrittenAt},
     scene::{
         Anchor, Control, Element, ElementKind, Id, Layer, Rect, Scene, Shape, Style, Text, Theme,
         Tone,
     },
+    widgets::Painter,
+};
+use layout::Layout;
+pub use menus::offers;
+use model::{
+    present::pictures::programs::{Capacity, ProgramId, ProgramsView, history::ClientHistory},
     state::State,
     text::Words,
 };
@@ -69,7 +68,7 @@ impl ProgramsPicture {
     ) -> ProgramsPicture {
         let stage = Rect::from_size(width, height).expand(-1);
         let (mode, timeline) = (state.mode(), state.lab.timeline());
-        let (lesson, omitted) = (mode.file, Omitted::on_stage(state));
+        let (lesson, omitted) = (mode.file, model::present::stage::omitted(state));
         let key = state.ui.options.choice.key.as_ref();
         let mut plan = |capacity| {
             let view = ProgramsView::new(&state.lab, history, lesson, key, omitted, capacity);
@@ -84,7 +83,7 @@ impl ProgramsPicture {
 
         let theme = layout.theme;
         let mut canvas = Canvas {
-            painter: Painter { theme, words, names: &short_names(&view) },
+            painter: Painter { theme, words: words.pictures(), names: &short_names(&view) },
             theme,
             words: &words,
             view: &view,

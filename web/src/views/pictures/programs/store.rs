@@ -4,14 +4,15 @@ use super::{
     Canvas, Target,
     wordings::{cut, seconds},
 };
-use crate::views::pictures::parts::store::{StoreFrames, StoreLabels};
-use model::{
-    present::pictures::{
-        parts::label,
-        programs::store::{Etcd, Health, KeyView},
-    },
+use figures::{
+    read::entry::label,
     scene::{Anchor, Control, StorePart, Style, Text, Tone},
-    text::{Words, names},
+    text::names,
+    widgets::store::{StoreFrames, StoreLabels},
+};
+use model::{
+    present::pictures::programs::store::{Etcd, Health, KeyView},
+    text::Words,
 };
 
 /// Returns how the members are doing, the worst first.
@@ -20,8 +21,9 @@ pub(super) fn health(words: Words, health: &Health) -> Vec<String> {
     let Health { down, out_of_reach, .. } = health;
     let lines = [
         (!health.has_majority).then(|| text.no_majority.into()),
-        (!down.is_empty()).then(|| text.down(&names(words, down))),
-        (!out_of_reach.is_empty()).then(|| text.out_of_reach(&names(words, out_of_reach))),
+        (!down.is_empty()).then(|| text.down(&names(words.pictures(), down))),
+        (!out_of_reach.is_empty())
+            .then(|| text.out_of_reach(&names(words.pictures(), out_of_reach))),
         health.is_well().then(|| text.members(health.members)),
     ];
     lines.into_iter().flatten().collect()

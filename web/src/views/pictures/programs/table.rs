@@ -4,11 +4,9 @@ use super::{
     store::health,
     wordings::{seconds, statement},
 };
-use crate::views::pictures::parts::details::{Detail, cells};
-use model::{
-    present::pictures::{parts::label, programs::ProgramsView},
-    text::Words,
-};
+use crate::views::pictures::details::{Detail, cells};
+use figures::read::entry::label;
+use model::{present::pictures::programs::ProgramsView, text::Words};
 
 pub(super) fn tables(words: Words, view: &ProgramsView) -> Vec<Detail> {
     let text = &words.programs;

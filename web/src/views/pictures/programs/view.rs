@@ -9,19 +9,21 @@ use crate::{
         set, translatable,
     },
     views::pictures::{
+        details::detail,
         pace::{Pacer, Playing},
-        parts::details::detail,
         player::{Player, Timing},
     },
 };
-use engine::base::SmallMap;
-use engine::etcd::etcdctl::example::{Example, Side};
-use model::{
-    present::{
-        entry::short,
-        pictures::programs::{ProgramId, ProgramsView, code},
-    },
+use engine::{
+    base::SmallMap,
+    etcd::etcdctl::example::{Example, Side},
+};
+use figures::{
+    read::entry::content::short,
     scene::{Id, Pace, Scene},
+};
+use model::{
+    present::pictures::programs::{ProgramId, ProgramsView, code},
     state::{State, msg::Msg, ui::level::Level},
     text::Words,
 };

@@ -4,18 +4,15 @@
 use super::Canvas;
 use account::answer::{Answer, ReadResult};
 use engine::base::{Bytes, Time};
-use model::{
-    present::{
-        entry::short,
-        pictures::{
-            parts::label,
-            programs::{
-                ProgramView, Stream,
-                traffic::{Condition, Operation, Traffic, TrafficKind},
-            },
-        },
-    },
+use figures::{
+    read::entry::{content::short, label},
     scene::{Text, Tone},
+};
+use model::{
+    present::pictures::programs::{
+        ProgramView, Stream,
+        traffic::{Condition, Operation, Traffic, TrafficKind},
+    },
     text::Words,
 };
 

@@ -1,23 +1,27 @@
 //! Puts the ring on the page: your own with its handles, or one that is only there to be watched.
 
-use super::Picture;
+use super::{picture, ring_table};
 use crate::{
     browser::measure,
     views::pictures::{
         pace::{Pacer, Playing},
-        parts::LayoutHints,
         player::Player,
-        ring::{self, RingOptions},
     },
 };
-use engine::sim::timeline::Timeline;
+use account::{Account, cluster::frame::Frame};
+use engine::{lab::lesson::Figure, sim::timeline::Timeline};
+use figures::{
+    Picture,
+    layouts::ring,
+    options::{Options, Selection},
+    read::disks::Disks,
+    scene::{ElementKind, Id, Scene},
+};
 use model::{
-    present::{
-        cluster::frame::Frame,
-        pictures::{parts::Disks, rows::Source},
+    state::{
+        State,
+        msg::{GestureMsg, Msg},
     },
-    scene::{ElementKind, Id, Rect, Scene},
-    state::{State, lab::Selection, msg::Msg},
     text::Words,
 };
 use std::rc::Rc;
@@ -36,17 +40,17 @@ pub fn ring(
         return Html::default();
     }
     let Picture { rows, scene, gestures, .. } =
-        Picture::new(words, measure::theme(), state, frame, disks);
+        picture(words, measure::theme(), state, frame, disks);
     if state.ui.as_table {
         *pacer = Pacer::default();
-        return ring::tables(words, frame, &rows, on);
+        return ring_table::tables(words, frame, &rows, on);
     }
 
     let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
     html! {
         <Player {scene} name={words.stage.title} {pace} {timing} opening={pacer.circles()} choose={on.reform(click)}
             open={on.reform(|member| Msg::Select(Selection::Member(member)))}
-            gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Gesture)} />
+            gestures={Rc::new(gestures)} on_gesture={on.reform(|it| Msg::Gesture(GestureMsg::Picture(it)))} />
     }
 }
 
@@ -64,13 +68,12 @@ fn click(id: Id) -> Msg {
 
 /// Returns the ring of any other run. It has no handles.
 pub fn other_ring(
-    words: Words,
     timeline: &Timeline,
     frame: &Frame,
-    stage: Rect,
-    options: RingOptions,
+    size: (i32, i32),
+    options: &Options,
     disks: &mut Disks,
 ) -> Scene {
-    let hints = LayoutHints::new(measure::theme(), stage, timeline.world());
-    Picture::draw_ring(words, &Source::new(timeline, frame), &hints, options, disks, None).scene
+    let account = Account { timeline, frame, playhead: None };
+    figures::draw(account, &Figure::default(), size, options, disks).scene
 }

@@ -1,17 +1,20 @@
 //! The rows as tables: what each member has, and the newest entries of all logs.
 
-use crate::views::pictures::parts::{content, details::Detail, member::state_word};
+use crate::views::pictures::{content, details::Detail};
 use engine::{base::Index, lab::insight::member_log::MemberLog, sim::timeline::Timeline};
-use model::{
-    present::{
-        entry::EntryContent,
-        pictures::{
-            parts::{Disks, label},
-            rows::{Row, Rows, log::Safety},
-        },
+use figures::{
+    layouts::rows::terms,
+    options::Section,
+    read::{
+        Row, Rows,
+        disks::Disks,
+        entry::{content::EntryContent, label},
+        log::Safety,
+        terms::Exchange,
     },
-    text::Words,
+    widgets::member::state_word,
 };
+use model::{state::lab::Lab, text::Words};
 
 pub fn tables(words: Words, rows: &Rows, timeline: &Timeline, disks: &mut Disks) -> Vec<Detail> {
     let text = &words.raft;
@@ -40,7 +43,7 @@ fn member(words: Words, rows: &Rows, row: &Row) -> Vec<String> {
         .map(|tally| format!("{} {}", text.topic(tally.topic), text.outcome(tally)));
     vec![
         row.member.id.to_string(),
-        state_word(words, &row.member).into(),
+        state_word(words.pictures(), &row.member).into(),
         number(log.map(|log| log.last)),
         number(log.map(|log| log.committed)),
         number(log.and_then(|log| log.applied)),
@@ -78,3 +81,11 @@ fn entries(words: Words, rows: &Rows, timeline: &Timeline, disks: &mut Disks) ->
 
 /// The most lines in the table of entries.
 const LINES: usize = 40;
+
+/// Returns the table of the logs alone.
+pub fn terms_tables(words: Words, rows: &Rows, lab: &Lab) -> Vec<Detail> {
+    let exchange = Exchange::new(lab.playhead(), Section::default());
+    let lines = terms::table(words.pictures(), rows, &exchange);
+    let title = terms::title(words.pictures(), &exchange).map(Detail::Line);
+    title.into_iter().chain([Detail::Table(words.rows.term_columns.to_vec(), lines)]).collect()
+}

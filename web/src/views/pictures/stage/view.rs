@@ -1,41 +1,36 @@
 //! Puts the picture on the page: the player with the right pace, and the entry that you've chosen.
 
-use super::{Picture, shown_level, summary, tables};
+use super::{picture, shown_level, summary, table::terms_tables, tables};
 use crate::{
     browser::measure,
     ui::{icon, send},
     views::pictures::{
+        content,
+        details::detail,
         menus::actions,
         pace::{Pacer, Playing},
-        parts::{FormFactor, content, details::detail},
         player::Player,
-        rows::terms,
     },
 };
-use account::Part;
-use model::{
-    present::{
-        cluster::frame::Frame,
-        pictures::{
-            closeup::txn::request_at,
-            handles::subject,
-            parts::Disks,
-            rows::{Rows, Source, log::Chosen, terms::Exchange},
-        },
-    },
+use account::{Part, cluster::frame::Frame};
+use figures::{
+    Picture,
+    gesture::subject,
+    layouts::FormFactor,
+    options::{Choice, Half, HandleVisibility, Selection},
+    read::{Rows, disks::Disks, log::Chosen},
     scene::{Axis, ElementKind, Id, Inner, Ring},
+    text::names,
+};
+use model::{
+    present::pictures::closeup::txn::request_at,
     state::{
         State,
-        lab::Selection,
-        mode::HandleVisibility,
         msg::{GestureMsg, Msg},
         story::stories::StoryId,
-        ui::{
-            level::Level,
-            options::{Choice, Half, Options},
-        },
+        ui::{level::Level, options::Options},
     },
-    text::{Words, names},
+    text::Words,
 };
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -56,11 +51,11 @@ pub fn stage(
         return Html::default();
     }
     let Picture { rows, scene, gestures, form_factor } =
-        Picture::new(words, measure::theme(), state, frame, disks);
+        picture(words, measure::theme(), state, frame, disks);
     let open = rows.inside.as_ref().map(|inside| inside.member);
     let body = if *is_table {
         let tables = if ui.level == Level::Terms {
-            terms::table(words, &rows, &Exchange::of_source(&Source::on_stage(state, frame)))
+            terms_tables(words, &rows, &state.lab)
         } else {
             tables(words, &rows, lab.timeline(), disks)
         };
@@ -78,7 +73,7 @@ pub fn stage(
                 // a new width brings a new player, which unrolls the ring at that size
                 <Player key={ui.stage.width} {scene} {name} {pace} opening={pacer.circles()} {timing} member_attribute="data-row"
                     open={on.reform(|member| Msg::Select(Selection::Member(member)))}
-                    choose={choose(&rows, &ui.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(Msg::Gesture)} />
+                    choose={choose(&rows, &ui.options, on)} gestures={Rc::new(gestures)} on_gesture={on.reform(|it| Msg::Gesture(GestureMsg::Picture(it)))} />
             </div>
         }
     };
@@ -114,7 +109,7 @@ fn choose(rows: &Rows, options: &Options, on: &Callback<Msg>) -> Callback<Id> {
             ElementKind::Entry { index, term } if let Some(message) = carrier(index, term) => {
                 return Msg::Select(Selection::Packet(message.packet.id));
             }
-            ElementKind::Inner(Inner::Zone(card_id)) => return Msg::Show(card_id.level()),
+            ElementKind::Inner(Inner::Zone(card_id)) => return Msg::Show(Level::of_card(card_id)),
             ElementKind::Member => return Msg::MemberMenu(member),
             ElementKind::Request(began) => return Msg::Follow(began),
             ElementKind::Cuts => return Msg::Show(Level::Cluster),
@@ -193,7 +188,7 @@ fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callba
         let compare = GestureMsg::Choose(Part::Txn, Choice { at: Some(*index as i64), ..Choice::default() });
         html! {
             <li>
-                <span>{ words.rows.held_by(*term, &names(words, members)) }</span>{ " " }
+                <span>{ words.rows.held_by(*term, &names(words.pictures(), members)) }</span>{ " " }
                 <code translate="no">{ content::entry(words, content) }</code>{ " " }
                 <span>{ content::purpose(words, content, *revision) }</span>{ " " }
                 if txn.is_some() {

@@ -1,22 +1,10 @@
 //! What a close-up follows: your last request, and the action that is playing.
 
-use crate::{
-    present::pictures::{
-        parts::{
-            Label,
-            short_names::{Drawn, ShortNames, WrittenAt},
-        },
-        rows::log::{Entry, Safety},
-    },
-    state::lab::{
-        Lab,
-        clock::pace::Motion,
-        composer::{Verb, key_of, requests},
-    },
-};
+use crate::state::lab::{Lab, composer::requests};
 use account::{
+    Motion,
     steps::{Step, StepKind},
-    survey::recent_acts,
+    survey::{key_of, recent_acts},
 };
 use engine::{
     base::{Bytes, Index, MachineId, Time},
@@ -30,6 +18,16 @@ use engine::{
         script::{TERMINAL, syntax::print},
     },
     sim::timeline::Timeline,
+};
+use figures::{
+    gesture::Verb,
+    read::{
+        entry::{
+            label::Label,
+            short_names::{Drawn, ShortNames, WrittenAt},
+        },
+        log::{Entry, Safety},
+    },
 };
 use std::collections::BTreeSet;
 

@@ -1,19 +1,17 @@
 //! The way of a read: through the B-tree to a key, through its generations to a revision, and to its row.
 
-use crate::{
-    present::pictures::{
-        closeup::focus::Focus,
-        inside::backend::rows,
-        parts::axis::{Column, columns},
-    },
-    state::ui::options::Choice,
-};
+use crate::present::pictures::closeup::focus::Focus;
 use engine::{
     base::Bytes,
     etcd::{
         backend::Bucket,
         mvcc::{KeyIndex, Revision, Row, Store, key_index::KeyVersion},
     },
+};
+use figures::{
+    options::Choice,
+    read::inside::backend::rows,
+    scene::columns::{Column, columns},
 };
 
 /// A put with its version, or a tombstone.

@@ -1,6 +1,6 @@
 //! The time that leases have had left, as lines over the time of the run.
 
-use crate::{present::pictures::inside::leases::Lease, stable_sort::Order};
+use crate::stable_sort::Order;
 use account::{
     steps::leases::{LeaseLog, NAMED_KEYS, Primary},
     survey::renewer,
@@ -10,6 +10,7 @@ use engine::{
     etcd::lease::{LeaseId, Lessor, lessor::MAX_TTL},
     sim::{ClientId, Machine, MomentId, timeline::Timeline},
 };
+use figures::read::inside::leases::Lease;
 use std::cmp::Reverse;
 
 /// The chart is this many TTLs wide. It moves on when the present has passed two of them.

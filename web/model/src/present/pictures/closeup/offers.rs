@@ -6,35 +6,35 @@ use super::{
     lease_chart::seconds,
     wal::{Record, RecordKind, Segment, SegmentView},
     wal_index::WalIndex,
-    watch::Group,
 };
 use crate::{
-    present::{
-        pictures::{handles::subject::seconds_left, inside::watchers::Cursor},
-        prepared::PreparedCommand,
-    },
+    present::prepared::PreparedCommand,
     state::{
         lab::{
             Lab,
-            clock::wait::{LONGEST, leader},
-            composer::{Composer, Condition, LeaseRequest, Verb, mod_revision},
+            clock::wait::LONGEST,
+            composer::{Composer, Condition, LeaseRequest, mod_revision},
             experiment::Shortcut,
         },
         msg::GestureMsg,
-        ui::options::Choice,
     },
 };
 use account::{
     Part,
     survey::{
-        SLOW_FSYNC, has_slow_disk, is_removed, is_running_voter, needs_login, reaches, recent_acts,
-        renewer,
+        SLOW_FSYNC, has_slow_disk, is_removed, is_running_voter, leader, needs_login, reaches,
+        recent_acts, renewer,
     },
 };
 use engine::{
     etcd::{mvcc::Store, server::EtcdServer},
     lab::script::{TERMINAL, syntax::print},
     sim::{Action, DiskFile, Machine, World},
+};
+use figures::{
+    gesture::{Verb, subject::seconds_left},
+    options::Choice,
+    read::inside::watchers::{Cursor, Group},
 };
 use std::collections::BTreeSet;
 

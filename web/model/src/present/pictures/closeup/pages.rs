@@ -1,10 +1,6 @@
 //! A member's database file as its close-up shows it: its pages, which of the two trees is the
 //! current one, and which changes still have to be written.
 
-use crate::{
-    present::{entry, pictures::parts::Label},
-    state::ui::options::Choice,
-};
 use engine::{
     base::{Index, encoding::wire::Fields},
     etcd::{
@@ -15,6 +11,10 @@ use engine::{
         snap,
     },
     sim::Machine,
+};
+use figures::{
+    options::Choice,
+    read::entry::{content as entry, label::Label},
 };
 use std::collections::BTreeSet;
 

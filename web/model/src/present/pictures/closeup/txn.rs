@@ -1,14 +1,12 @@
 //! A transaction at one member: its comparisons, what they found, and the branch that it took.
 
-use crate::{present::pictures::parts::Label, state::ui::options::Choice};
 use account::{
     decisions::member::{AppliedEntry, TxnDecision, applied_entries, txn_decisions},
     steps::Steps,
     survey::recent_acts,
 };
-use engine::base::SmallSet;
 use engine::{
-    base::{Bytes, Index, MachineId, Sink},
+    base::{Bytes, Index, MachineId, Sink, SmallSet},
     etcd::{
         mvcc::{
             KeyValue, Store,
@@ -21,6 +19,7 @@ use engine::{
         timeline::{Act, Timeline},
     },
 };
+use figures::{options::Choice, read::entry::label::Label};
 
 /// How many entries are searched for transactions, and how many moments for a decision.
 const SEARCHED_ENTRIES: usize = 200;

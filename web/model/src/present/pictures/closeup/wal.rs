@@ -2,7 +2,6 @@
 //! safe on disk, and the bytes of one of them.
 
 use super::wal_index::WalIndex;
-use crate::present::{entry::EntryContent, pictures::parts::Label};
 use engine::{
     base::{Index, Names, Term, encoding::wire},
     etcd::{
@@ -12,6 +11,7 @@ use engine::{
     },
     sim::{Disk, Machine},
 };
+use figures::read::entry::{content::EntryContent, label::Label};
 use std::ops::Range;
 
 /// A record's type, as in `walpb`.

@@ -1,6 +1,5 @@
 //! The watchers at one member: the keys they watch, and how far each has come.
 
-use crate::present::{entry, pictures::inside::watchers::is_watched};
 use engine::{
     base::Peer,
     etcd::{
@@ -12,27 +11,10 @@ use engine::{
         server::EtcdServer,
     },
 };
-
-/// The group of the store that a watcher is in.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Group {
-    Synced,
-    Unsynced,
-    Victim,
-}
-
-impl Group {
-    pub fn of(server: &EtcdServer, id: WatcherId) -> Group {
-        let all = server.watches().watchable();
-        if all.victims().contains_key(&id) {
-            Group::Victim
-        } else if all.synced().contains(id) {
-            Group::Synced
-        } else {
-            Group::Unsynced
-        }
-    }
-}
+use figures::read::{
+    entry::content as entry,
+    inside::watchers::{Group, is_watched},
+};
 
 /// One watcher.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -3,10 +3,8 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks messages out of all events")]
 
 use super::scale::TimeScale;
-use crate::{
-    present::{cluster::message::Class, pictures::ring::Phrase},
-    state::lab::Lab,
-};
+use crate::state::lab::Lab;
+use account::cluster::message::Class;
 use engine::{
     base::{Index, Term, Time},
     etcd::{
@@ -22,6 +20,7 @@ use engine::{
         timeline::Timeline, trace::Network,
     },
 };
+use figures::read::intent::Phrase;
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
 /// The most moments that are read for one picture.

@@ -5,9 +5,7 @@ pub mod message;
 pub mod request;
 pub mod scale;
 
-use super::parts::{Omitted, short_names::ShortNames};
 use crate::{
-    present::{cluster::message::Class, pictures::ring::Phrase},
     stable_sort::Order,
     state::{
         State,
@@ -15,10 +13,12 @@ use crate::{
         ui::lanes::{ChosenMessage, LanesState, Window},
     },
 };
-use account::steps::{Step, StepKind};
-use engine::base::SmallSet;
+use account::{
+    cluster::message::Class,
+    steps::{Step, StepKind},
+};
 use engine::{
-    base::{Index, MachineId, Term, Time},
+    base::{Index, MachineId, SmallSet, Term, Time},
     lab::insight::{
         faults::Fault,
         spans::{MemberState, Spans},
@@ -26,6 +26,10 @@ use engine::{
     sim::{Action, MomentId, PacketKind, Peer},
 };
 use episode::{Episode, EpisodeKind};
+use figures::{
+    omitted::Omitted,
+    read::{entry::short_names::ShortNames, intent::Phrase},
+};
 use message::{Emphasis, End, Gist, Message, Messages};
 use request::RequestView;
 use scale::TimeScale;
@@ -100,7 +104,7 @@ impl<'a> LanesView<'a> {
         let clients = state.guide.director().map_or(&[][..], |it| &it.lesson.client_names);
         let names = ShortNames::default().with_clients(clients);
         LanesView { names, ..LanesView::new(&state.lab, &state.ui.lanes) }
-            .without(Omitted::on_stage(state))
+            .without(crate::present::stage::omitted(state))
     }
 
     /// Takes out the lanes that a lesson leaves out, with their messages, unless none would be left.

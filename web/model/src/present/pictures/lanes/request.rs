@@ -6,8 +6,8 @@ use super::{
     Activity, Bar, Wait,
     message::{Emphasis, End, Gist, MAX_MOMENTS, Message, Messages},
 };
-use crate::{present::cluster::message::Class, state::lab::Lab};
-use account::{answer::Answer, decisions::member::fsync_of_entry};
+use crate::state::lab::Lab;
+use account::{answer::Answer, cluster::message::Class, decisions::member::fsync_of_entry};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::server::Request,

@@ -2,7 +2,6 @@
 
 mod leg;
 
-use super::rows::log::Safety;
 use engine::{
     base::{Index, MachineId, Time},
     etcd::{
@@ -12,6 +11,7 @@ use engine::{
     lab::insight::story::{Kind, Story},
     sim::{Body, Event, Packet, PacketId, PacketKind, Peer, World, timeline::Timeline},
 };
+use figures::read::log::Safety;
 pub use leg::{Cargo, Hop, Leg};
 
 /// A part of a member, or one of the two ends outside of it.

@@ -8,7 +8,6 @@ use super::{
     store::{shown_member, value_of},
     traffic::{Traffic, TrafficKind},
 };
-use crate::present::pictures::parts::label;
 use account::{answer::Answer, survey::is_isolated};
 use engine::{
     base::{Bytes, RequestId, Text, Time},
@@ -19,6 +18,7 @@ use engine::{
     sim::{Client, ClientId, Event, MomentId, Packet, PacketKind, Peer, World, timeline::Timeline},
     text,
 };
+use figures::read::entry::label;
 use std::collections::BTreeMap;
 
 /// Of a busy cluster, the picture knows a shorter past.

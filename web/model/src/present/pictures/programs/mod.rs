@@ -11,7 +11,7 @@ pub mod traffic;
 
 pub use program::{ProgramId, ProgramView, Stream, Transit};
 
-use crate::{present::pictures::parts::Omitted, stable_sort::Order, state::lab::Lab};
+use crate::{stable_sort::Order, state::lab::Lab};
 use belief::{Belief, is_passive};
 use chart::BeliefChart;
 use engine::{
@@ -20,6 +20,7 @@ use engine::{
     lab::{lesson::Lesson, script::TERMINAL},
     sim::ClientId,
 };
+use figures::omitted::Omitted;
 use history::ClientHistory;
 use std::cmp::Reverse;
 use store::Etcd;

@@ -6,7 +6,6 @@ use super::{
     history::ClientHistory,
     traffic::{Traffic, TrafficKind},
 };
-use crate::present::entry::short;
 use account::answer::Answer;
 use engine::{
     base::{Bytes, MachineId, NOWHERE, RequestId, Time},
@@ -17,6 +16,7 @@ use engine::{
         timeline::Timeline,
     },
 };
+use figures::read::entry::content::short;
 
 /// A program's answer is news for this long. Then its cable shows its watch or its keepalives again.
 const NEWS: Time = Time::from_ms(400);

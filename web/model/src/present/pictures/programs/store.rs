@@ -2,11 +2,10 @@
 
 use super::{
     Capacity,
-    belief::Belief,
-    belief::oldest_key,
+    belief::{Belief, oldest_key},
     history::{ClientHistory, SPAN},
 };
-use crate::{present::pictures::rows::store_view::StoreView, stable_sort::Order, state::lab::Lab};
+use crate::{stable_sort::Order, state::lab::Lab};
 use account::{
     steps::StepKind,
     survey::{has_one_history, is_removed, reaches_majority, runs},
@@ -20,6 +19,7 @@ use engine::{
     },
     sim::{Action, ClientId, Machine, World, timeline::Timeline},
 };
+use figures::read::store::view::StoreView;
 
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Etcd {

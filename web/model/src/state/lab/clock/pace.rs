@@ -5,7 +5,10 @@
 //! step ─ its turns ─ slow motion ─ wait ─ lead-in ─ arrival ─ next step
 //! ```
 
-use account::steps::{Hold, Rank, Step, StepKind, Turn, Zoom};
+use account::{
+    Motion,
+    steps::{Hold, Rank, Step, StepKind, Turn, Zoom},
+};
 use engine::{base::Time, lab::insight::story};
 
 /// Virtual milliseconds in a real one, while there's no step to show.
@@ -76,23 +79,6 @@ pub struct Leg {
     /// Virtual milliseconds in a real one.
     pub rate: f64,
     pub motion: Motion,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Motion {
-    /// The clock holds at a deciding moment.
-    Hold,
-    Slow,
-    /// This much time passes in a hurry.
-    Wait(Time),
-    LeadIn,
-    Usual,
-}
-
-impl Motion {
-    pub fn is_slow(self) -> bool {
-        matches!(self, Motion::Hold | Motion::Slow)
-    }
 }
 
 impl Leg {

@@ -2,11 +2,11 @@
 
 use super::{
     Clock, Excerpt,
-    pace::{self, Cue, Leg, Motion},
+    pace::{self, Cue, Leg},
     playback::Speed,
 };
 use account::{
-    Part,
+    Motion, Part,
     steps::{NearbySteps, Rank, Step, StepKind, Turn, Zoom, shown_trip},
     survey::recent_acts,
 };

@@ -1,11 +1,8 @@
 //! Moves a run's playhead: playing, pausing and going back.
 
-use super::{
-    pace::Motion,
-    playback::{PauseWhen, Playhead, SPEEDS},
-};
+use super::playback::{PauseWhen, Playhead, SPEEDS};
 use crate::state::lab::{Lab, terminal::scrollback::LineKind};
-use account::steps::StepKind;
+use account::{Motion, steps::StepKind};
 use engine::{
     base::{MachineId, Time},
     lab::{insight::story::Story, script},

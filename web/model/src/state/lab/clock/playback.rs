@@ -1,6 +1,7 @@
 //! Maps real time to virtual time: whether virtual time passes, and how fast.
 
-use super::pace::{Leg, Motion, USUAL_RATE};
+use super::pace::{Leg, USUAL_RATE};
+use account::Motion;
 use engine::{base::Time, sim::MomentId};
 use serde::{Deserialize, Serialize};
 

@@ -2,11 +2,11 @@
 
 use super::{
     Clock, Excerpt,
-    pace::{self, Leg, Motion},
+    pace::{self, Leg},
 };
 use crate::state::lab::Lab;
 use account::{
-    Part,
+    Motion, Part, Playhead,
     steps::{NearbySteps, Rank, Step, StepKind},
     survey::{can_run_twice, reaches_majority},
 };
@@ -39,10 +39,14 @@ impl Lab {
         self.is_live() || self.terminals.pending.has_commands()
     }
 
-    /// Returns the step that the headline tells: it's being played, or the visitor has gone to it.
+    pub fn playhead(&self) -> Playhead<'_> {
+        let (told, motion) = (self.clock.told, self.clock.playback.motion());
+        Playhead { nearby: self.nearby_steps(), told, motion }
+    }
+
+    /// Returns the step that is being told.
     pub fn told_step(&self) -> Option<&Step> {
-        let step = self.nearby_steps().current();
-        (self.clock.told == Some(step.moment)).then_some(step)
+        self.playhead().told_step()
     }
 
     /// Returns the last moment that the picture shows whole. It lags behind the playhead while the

@@ -4,13 +4,13 @@ use super::{pace::LEAD_IN, play::MOMENTS_PER_CHECK};
 use crate::state::lab::{Lab, terminal::scrollback::Block};
 use account::{
     steps::StepKind,
-    survey::{is_removed, reaches_majority, renewer, resumed_watch},
+    survey::{is_removed, leader, reaches_majority, renewer, resumed_watch},
 };
 use engine::{
     base::{NOWHERE, Time},
     etcd::lease::LeaseId,
     lab::script::TERMINAL,
-    sim::{Machine, RequestId, World, timeline::Timeline},
+    sim::{RequestId, World, timeline::Timeline},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,18 +70,6 @@ impl Wait {
             }
         }
     }
-}
-
-/// Returns a leader that can commit.
-pub fn leader(world: &World) -> Option<&Machine> {
-    world.running_clusters().into_iter().find_map(|cluster| {
-        let leaders = cluster.into_iter().filter_map(|id| {
-            let server = world.machine(id)?.server.as_ref()?;
-            server.is_leader().then_some((server.term(), id))
-        });
-        let (_, newest) = leaders.max()?;
-        world.machine(newest).filter(|machine| reaches_majority(world, machine))
-    })
 }
 
 fn is_backing_off(world: &World) -> bool {

@@ -2,11 +2,11 @@
 
 use crate::state::lab::{
     Lab,
-    clock::wait::{Wait, leader},
-    composer::{Composer, Verb, command_line, word},
+    clock::wait::Wait,
+    composer::{Composer, command_line, word},
     terminal::scrollback::FIRST,
 };
-use account::survey::{is_majority, is_running_voter, needs_login, recent_acts};
+use account::survey::{is_majority, is_running_voter, leader, needs_login, recent_acts};
 use engine::{
     base::{MachineId, Time},
     etcd::{
@@ -16,6 +16,7 @@ use engine::{
     lab::script::Command,
     sim::{ClientId, Peer, World},
 };
+use figures::gesture::Verb;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Shortcut {

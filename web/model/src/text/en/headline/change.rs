@@ -1,6 +1,7 @@
 //! What a fault, a repair or a setting has changed.
 
-use crate::{present::headline::change::ChangeKind, words};
+use crate::present::headline::change::ChangeKind;
+use figures::words;
 
 words! {
     /// `who` and `other` are members, clients, or a setting and what it does.

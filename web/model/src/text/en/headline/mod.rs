@@ -4,12 +4,12 @@ pub mod change;
 pub mod outcome;
 pub mod refusal;
 
-use crate::{text::Span, words};
 use engine::{
     base::{MachineId, Term},
     etcd::server::AlarmType,
     sim::MomentId,
 };
+use figures::{text::Span, words};
 
 words! {
     /// The headline above the cluster, and what to do next.
@@ -29,8 +29,6 @@ words! {
             ("eight", "Eight"),
             ("nine", "Nine"),
         ];
-        /// Between the last two names of a list.
-        and: " and ";
         why: "why?";
         what_happened: "what happened here?";
 

@@ -1,17 +1,15 @@
 //! What became of a request, a watcher or an election.
 
-use crate::{
-    present::headline::{
-        answer::Plain,
-        request::{Asked, ProgramState},
-    },
-    words,
+use crate::present::headline::{
+    answer::Plain,
+    request::{Asked, ProgramState},
 };
 use account::steps::rounds::Declined;
 use engine::{
     base::{Index, MachineId},
     sim::ClientId,
 };
+use figures::words;
 
 words! {
     /// A title, and then the sentences that can follow it.

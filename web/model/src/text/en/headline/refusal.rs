@@ -1,7 +1,7 @@
 //! Why a member returns each of etcd's errors.
 
-use crate::words;
 use engine::etcd::server::RpcError::{self, *};
+use figures::words;
 
 words! {
     /// The reason after “n2 refused your request.”

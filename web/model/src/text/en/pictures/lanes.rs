@@ -1,7 +1,7 @@
 //! The lanes: their tools, their labels, the chosen message and the tables.
 
-use crate::{text::Exact, words};
 use engine::{lab::insight::spans::MemberState, sim::MomentId};
+use figures::{text::Exact, words};
 
 words! {
     /// What the ring also says is in its group.

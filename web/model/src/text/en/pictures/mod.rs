@@ -3,6 +3,3 @@
 pub mod lanes;
 pub mod modules;
 pub mod programs;
-pub mod ring;
-pub mod rows;
-pub mod store;

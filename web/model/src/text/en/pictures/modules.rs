@@ -1,9 +1,7 @@
 //! The modules of a member, and a request's way through them.
 
-use crate::{
-    present::pictures::modules::{Hop, Module},
-    words,
-};
+use crate::present::pictures::modules::{Hop, Module};
+use figures::words;
 
 words! {
     /// etcd's own names for the modules are the same in every language, and aren't here.

@@ -1,11 +1,8 @@
 //! The words of the picture of programs.
 
-use crate::{
-    present::pictures::programs::actions::{ClientAction, Work},
-    text::Span,
-    words,
-};
+use crate::present::pictures::programs::actions::{ClientAction, Work};
 use engine::{base::MachineId, etcd::etcdctl::example::Recipe, sim::ClientId};
+use figures::{text::Span, words};
 
 words! {
     /// Clients, what they believe, and etcd as one store.
@@ -52,7 +49,6 @@ words! {
 
         /// On a cable.
         watch: "watch";
-        watch_from(revision: i64): "watch from {revision}";
         keep_alive: "keep alive";
         cut_off: "cut off";
         is_missing: "missing?";

@@ -2,16 +2,16 @@
 //! name, by which it stays the same one in the next scene.
 
 use super::{CloseUp, LEAST, Source};
-use crate::views::pictures::parts::Painter;
-use model::{
-    present::pictures::parts::{Label, short_names::ShortNames},
+use figures::{
+    options::Choice,
+    read::entry::{label::Label, short_names::ShortNames},
     scene::{
         Anchor, Control, Element, ElementKind, Em, Gauge, Hue, Id, Inner, Layer, Point, Rect,
         Shape, Style, Text, Theme, Tone,
     },
-    state::ui::options::Choice,
-    text::Words,
+    widgets::Painter,
 };
+use model::text::Words;
 use std::fmt::Display;
 
 /// A lower stage has tighter titles.
@@ -38,7 +38,7 @@ impl<'a> CloseUpBuilder<'a> {
         let stage = Rect::from_size(width, height).expand(-1);
         CloseUpBuilder {
             source,
-            painter: Painter { theme, words, names },
+            painter: Painter { theme, words: words.pictures(), names },
             theme,
             words: &source.words,
             stage,

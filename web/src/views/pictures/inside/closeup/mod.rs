@@ -13,20 +13,23 @@ mod builder;
 mod view;
 
 use super::{database, key_index, leases, raft, txn, wal, watchers};
-use crate::views::pictures::parts::{details::Detail, member::why_down};
+use crate::views::pictures::{content::why_down, details::Detail};
 use account::{Part, steps::Steps};
 use engine::{
     etcd::snap,
     sim::{Machine, timeline::Timeline},
 };
-use model::{
-    present::pictures::{
-        closeup::{focus::Focus, wal::SegmentView, wal_index::WalIndex},
-        parts::{Omitted, short_names::ShortNames},
-    },
+use figures::{
+    omitted::Omitted,
+    options::Choice,
+    read::entry::short_names::ShortNames,
     scene::{ElementKind, Em, Id, Scene, Style, Text, Theme},
-    state::{State, ui::options::Choice},
-    text::{Words, size},
+    text::size,
+};
+use model::{
+    present::pictures::closeup::{focus::Focus, wal::SegmentView, wal_index::WalIndex},
+    state::State,
+    text::Words,
 };
 use std::collections::BTreeMap;
 
@@ -86,8 +89,9 @@ impl CloseUp {
 pub fn focus(state: &State) -> Focus<'_> {
     let is_directed = state.mode().step.chooses_subject;
     let focus = if is_directed { Focus::default() } else { Focus::new(&state.lab) };
-    let only_keys = Omitted::keys_on_stage(state);
-    let Omitted { details, revisions, .. } = Omitted::on_stage(state);
+    let session = state.guide.director().filter(|_| !state.ui.is_chosen);
+    let only_keys = session.and_then(|it| it.figure().cast.keys.as_deref());
+    let Omitted { details, revisions, .. } = model::present::stage::omitted(state);
     Focus { omits_details: details, omits_numbers: details && revisions, only_keys, ..focus }
 }
 

@@ -4,21 +4,22 @@ use super::{CloseUp, LEAST};
 use crate::{
     ui::{icon, send},
     views::pictures::{
+        details::{Detail, detail},
         pace::Playing,
-        parts::{
-            details::{Detail, detail},
-            member::{body, state_word},
-        },
         player::{Player, symbol},
     },
 };
-use account::Part;
-use model::{
-    present::{cluster::frame::MemberView, pictures::parts::Omitted},
+use account::{Part, cluster::frame::MemberView};
+use figures::{
+    omitted::Omitted,
+    options::Choice,
     scene::{Element, ElementKind, Hue, Id, Inner, Layer, Rect, Scene},
+    widgets::member::{body, state_word},
+};
+use model::{
     state::{
         msg::{Keep, Msg},
-        ui::{level::Level, options::Choice},
+        ui::level::Level,
     },
     text::Words,
 };
@@ -109,7 +110,7 @@ fn member_button(words: Words, member: &MemberView, omitted: Omitted, on: &Callb
         *term = omitted.color_of(*term);
     }
     let (state, term) = (
-        state_word(words, member),
+        state_word(words.pictures(), member),
         member.revision.map(|_| words.inside.term(member.term)).unwrap_or_default(),
     );
     html! {
@@ -162,7 +163,7 @@ fn picture(close_up: &CloseUp, placement: &Placement) -> Html {
 
 /// Returns the close-up's ground in the place of the part that it grows out of.
 fn opening(Placement { part, percent, playing, previous, .. }: &Placement) -> Option<Rc<Scene>> {
-    let is_part = |it: &&Element| matches!(it.id.kind, ElementKind::Inner(Inner::Zone(card_id)) if card_id.level() == Level::Part(*part));
+    let is_part = |it: &&Element| matches!(it.id.kind, ElementKind::Inner(Inner::Zone(card_id)) if Level::of_card(card_id) == Level::Part(*part));
     let card_ids = previous.as_ref().filter(|_| playing.can_move)?.elements.iter().filter(is_part);
     let place = card_ids.map(|card_id| card_id.rect).reduce(Rect::union)?;
     let [left, top, right, bottom] =

@@ -4,29 +4,28 @@
 //! as it is, its copy slides out of it, and only then does the pointer follow.
 
 use super::{file, quota};
-use crate::views::pictures::{
-    inside::closeup::{CloseUp, CloseUpBuilder, Source},
-    parts::blue_if,
-};
+use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
 use account::Part;
 use engine::{
     base::Index,
     etcd::{bolt::PageKind, server::Request},
 };
-use model::{
-    present::pictures::{
-        closeup::{
-            focus::short_names,
-            pages::{CrashState, Database, MetaState, Row},
-        },
-        parts::{Label, axis::columns, staging::CardId},
-    },
+use figures::{
+    options::Choice,
+    read::{entry::label::Label, staging::CardId},
     scene::{
         Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Origin, Point, Rect, Shape, Style,
-        Text, Tone,
+        Text, Tone, columns::columns,
     },
-    state::ui::options::Choice,
-    text::{Words, measure::count, size},
+    text::{measure::count, size},
+    widgets::blue_if,
+};
+use model::{
+    present::pictures::closeup::{
+        focus::short_names,
+        pages::{CrashState, Database, MetaState, Row},
+    },
+    text::Words,
 };
 
 /// The room beside each tree, for the rows of its leaf.

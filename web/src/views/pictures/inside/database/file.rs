@@ -1,21 +1,21 @@
 //! The database file as a row of pages, with its sizes.
 
-use crate::views::pictures::{inside::closeup::CloseUpBuilder, parts::blue_if};
-use account::steps::StepKind;
+use crate::views::pictures::inside::closeup::CloseUpBuilder;
+use account::{cluster, steps::StepKind};
 use engine::etcd::{
     backend::Bucket,
     bolt::{PageKind, PageView},
     server::Request,
 };
-use model::{
-    present::{
-        cluster,
-        pictures::closeup::pages::{CrashState, Database, PageUse},
-    },
+use figures::{
+    options::Choice,
     scene::{Anchor, Beat, CubicBezier, Element, Em, Hue, Layer, Rect, Shape, Style, Text, Tone},
-    stable_sort::Order,
-    state::ui::options::Choice,
     text::size,
+    widgets::blue_if,
+};
+use model::{
+    present::pictures::closeup::pages::{CrashState, Database, PageUse},
+    stable_sort::Order,
 };
 use std::cmp::Reverse;
 

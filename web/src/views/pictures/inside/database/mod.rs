@@ -10,18 +10,18 @@ use super::{
     Drawing,
     layout::{Heights, rows_frame},
 };
-use crate::views::pictures::parts::{blue_if, origin_of_revision};
-use model::{
-    present::pictures::{
+use figures::{
+    read::{
+        Blank,
         inside::backend::{Backend, Tile},
-        parts::staging::CardId,
-        rows::Blank,
+        staging::CardId,
     },
     scene::{
         Anchor, Beat, Element, Gauge, Hue, Inner, Origin, Rect, Scale, Scene, Style, Text, Theme,
         Tone,
     },
     text::measure::count,
+    widgets::{blue_if, origin_of_revision},
 };
 
 pub(super) fn batch_heights(theme: &Theme) -> Heights {

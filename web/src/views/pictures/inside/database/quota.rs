@@ -10,14 +10,12 @@
 
 use super::file;
 use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
-use model::{
-    present::pictures::{
-        closeup::pages::{Database, PageUse},
-        parts::short_names::ShortNames,
-    },
+use figures::{
+    read::entry::short_names::ShortNames,
     scene::{Anchor, Em, Hue, Layer, Rect, Shape, Style, Text, Theme, Tone},
     text::size,
 };
+use model::present::pictures::closeup::pages::{Database, PageUse};
 
 /// A lesson can fill a file up to this many bytes. Beside a larger quota, its file would be a sliver.
 const MAX_QUOTA: u64 = 4 << 20;

@@ -2,16 +2,14 @@
 
 use super::closeup::after_a_crash;
 use crate::views::pictures::{
-    inside::closeup::Source,
-    parts::details::{
+    details::{
         Detail::{self, Line, Printed, Table, Title},
         ROWS, cells, hex,
     },
+    inside::closeup::Source,
 };
-use model::{
-    present::{entry, pictures::closeup::pages::Database},
-    text::size,
-};
+use figures::{read::entry::content as entry, text::size};
+use model::present::pictures::closeup::pages::Database;
 
 impl Source<'_> {
     pub(crate) fn of_database(&self) -> Vec<Detail> {

@@ -1,10 +1,7 @@
 //! The key index's close-up: a read finds its key, then its revision, and then its row.
 
 use super::tree;
-use crate::views::pictures::{
-    inside::closeup::{CloseUp, CloseUpBuilder, Source},
-    parts::blue_if,
-};
+use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
 use engine::{
     etcd::{
         mvcc::{KeyIndex, Revision, Row, Store, key_index::KeyVersion},
@@ -12,17 +9,22 @@ use engine::{
     },
     lab::script::syntax::print,
 };
-use model::{
-    present::pictures::{
-        closeup::{focus::short_names, key_read::KeyRead},
-        parts::{Label, axis::Column, label, short_names::ShortNames},
+use figures::{
+    options::Choice,
+    read::entry::{
+        label::{self, Label},
+        short_names::ShortNames,
     },
     scene::{
         Anchor, Axis, Beat, Control, Element, ElementKind, Em, Exit, Hue, Layer, Point, Rect,
-        Shape, Style, Text, Theme, Tone,
+        Shape, Style, Text, Theme, Tone, columns::Column,
     },
-    state::ui::options::Choice,
-    text::{Words, measure::count},
+    text::measure::count,
+    widgets::blue_if,
+};
+use model::{
+    present::pictures::closeup::{focus::short_names, key_read::KeyRead},
+    text::Words,
 };
 
 /// The column of the three steps. A narrow stage has them above their pictures.

@@ -5,17 +5,13 @@ mod table;
 mod tree;
 
 use super::{Drawing, layout::Heights};
-use crate::views::pictures::parts::{KeyLine, Values};
-use model::{
-    present::pictures::{
-        inside::cues::Limit,
-        parts::staging::CardId,
-        rows::{Blank, store::KEYS},
-    },
+use figures::{
+    read::{Blank, inside::cues::Limit, staging::CardId, store::KEYS},
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
         Text, Theme, Tone,
     },
+    widgets::{KeyLine, Values},
 };
 
 /// A higher card has more.

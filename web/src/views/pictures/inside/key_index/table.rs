@@ -1,14 +1,15 @@
 //! The key index as tables: one key's changes, and the first keys.
 
 use crate::views::pictures::{
-    inside::closeup::Source,
-    parts::details::{
+    details::{
         Detail::{self, Line, Table, Title},
         ROWS, cells,
     },
+    inside::closeup::Source,
 };
 use engine::{etcd::mvcc::Store, lab::insight::kubernetes};
-use model::present::{entry, pictures::closeup::key_read::KeyRead};
+use figures::read::entry::content as entry;
+use model::present::pictures::closeup::key_read::KeyRead;
 
 impl Source<'_> {
     pub(crate) fn of_keys(&self, store: &Store) -> Vec<Detail> {

@@ -2,12 +2,13 @@
 
 use crate::views::pictures::inside::closeup::CloseUpBuilder;
 use engine::base::Bytes;
-use model::{
-    present::pictures::{closeup::key_read::TreeNode, parts::label},
+use figures::{
+    options::Choice,
+    read::entry::label,
     scene::{Beat, CubicBezier, Element, Em, Hue, Layer, Point, Rect, Shape, Style, Text},
-    state::ui::options::Choice,
     text::measure::count,
 };
+use model::present::pictures::closeup::key_read::TreeNode;
 use std::ops::Range;
 
 pub(super) const MAX_LEVELS: usize = 3;

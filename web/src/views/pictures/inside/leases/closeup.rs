@@ -2,10 +2,7 @@
 //! new leader lifts.
 
 use super::heap;
-use crate::views::pictures::{
-    inside::closeup::{CloseUp, CloseUpBuilder, Source},
-    parts::blue_if,
-};
+use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
 use engine::{
     base::Time,
     etcd::{
@@ -13,20 +10,22 @@ use engine::{
         server::EtcdServer,
     },
 };
-use model::{
-    present::pictures::{
-        closeup::{
-            focus::short_names,
-            lease_chart::{LeaseChart, LeaseLine, MAX_TTL_RATIO, Sample, Stretch, seconds},
-        },
-        parts::label,
-    },
+use figures::{
+    options::Choice,
+    read::entry::label,
     scene::{
         Anchor, CubicBezier, Element, Em, Hue, Inner, Layer, Point, PointF, Polyline, Rect, Shape,
         Style, Text, Theme, Tone,
     },
-    state::ui::options::Choice,
-    text::{Words, measure::count},
+    text::measure::count,
+    widgets::blue_if,
+};
+use model::{
+    present::pictures::closeup::{
+        focus::short_names,
+        lease_chart::{LeaseChart, LeaseLine, MAX_TTL_RATIO, Sample, Stretch, seconds},
+    },
+    text::Words,
 };
 
 /// The room for the words at a lease's end.
@@ -356,7 +355,9 @@ impl Plot<'_> {
                 && !std::mem::replace(&mut has_keepalive, true)
             {
                 let words =
-                    line.renewer.map_or(text.kept_alive.into(), |client| text.keeps_alive(client));
+                    line.renewer.map_or(out.painter.words.store.kept_alive.into(), |client| {
+                        text.keeps_alive(client)
+                    });
                 let point = above(Point { x: pair[1].x - theme.gap, ..pair[1] });
                 let name = format!("keepalive {id} {at}");
                 self.annotate(out, name, Text::note(words), point, Anchor::End);

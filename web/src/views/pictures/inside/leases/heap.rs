@@ -1,18 +1,19 @@
 //! What a member itself has of its leases: the leader's heap, and the rows that every member stores.
 
 use super::closeup::{has_checkpoint, time_left};
-use crate::views::pictures::{inside::closeup::CloseUpBuilder, parts::blue_if};
+use crate::views::pictures::inside::closeup::CloseUpBuilder;
 use engine::etcd::{
     backend::Bucket,
     lease::{Lease, LeaseId},
     server::EtcdServer,
 };
-use model::{
+use figures::{
+    options::Choice,
     scene::{Anchor, CubicBezier, Em, Hue, Rect, Shape, Style, Text},
-    stable_sort::Order,
-    state::ui::options::Choice,
     text::measure::count,
+    widgets::blue_if,
 };
+use model::stable_sort::Order;
 
 const CELL_WIDTH: Em = Em(10.0);
 

@@ -5,16 +5,13 @@ mod heap;
 mod table;
 
 use super::{Drawing, layout::Heights};
-use crate::views::pictures::parts::blue_if;
-use model::{
-    present::pictures::{
-        inside::leases::Lease,
-        parts::{label, staging::CardId},
-    },
+use figures::{
+    read::{entry::label, inside::leases::Lease, staging::CardId},
     scene::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Gauge, Hue, Inner, Point, Rect, Scene,
         Shape, Style, Theme,
     },
+    widgets::blue_if,
 };
 
 pub(super) fn heights(theme: &Theme, is_visited: bool) -> Heights {

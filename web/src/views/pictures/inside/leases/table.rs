@@ -2,14 +2,14 @@
 
 use super::closeup::time_left;
 use crate::views::pictures::{
-    inside::closeup::Source,
-    parts::details::{
+    details::{
         Detail::{self, Line, Table},
         ROWS, cells,
     },
+    inside::closeup::Source,
 };
 use engine::etcd::server::EtcdServer;
-use model::present::entry;
+use figures::read::entry::content as entry;
 
 impl Source<'_> {
     pub(crate) fn of_leases(&self, server: &EtcdServer) -> Vec<Detail> {
@@ -18,12 +18,12 @@ impl Source<'_> {
         let rows = all.iter().take(ROWS).map(|lease| {
             let mut left = time_left(words, lease, clock).unwrap_or(text.unknown.into());
             if lease.remaining_ttl > 0 {
-                left = [left, text.checkpoint(lease.remaining_ttl)].join(words.inspect.comma);
+                left = [left, text.checkpoint(lease.remaining_ttl)].join(words.rows.comma);
             }
             let mut keys: Vec<String> =
                 lease.keys.iter().take(6).map(|it| entry::text(it, 32)).collect();
             keys.extend((lease.keys.len() > 6).then(|| text.more_keys(lease.keys.len() - 6)));
-            cells![format!("{:016x}", lease.id), lease.ttl, left, keys.join(words.inspect.comma)]
+            cells![format!("{:016x}", lease.id), lease.ttl, left, keys.join(words.rows.comma)]
         });
         let more = (all.len() > ROWS).then(|| Line(text.more(all.len() - ROWS)));
         [Table(vec![text.id, text.ttl, text.left, text.keys], rows.collect())]

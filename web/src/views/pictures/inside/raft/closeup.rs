@@ -3,7 +3,10 @@
 
 use super::node;
 use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
-use account::survey::{has_slow_disk, is_quorum, quorum_size};
+use account::{
+    cluster::group::{self, PeerProgress},
+    survey::{has_slow_disk, is_quorum, quorum_size},
+};
 use engine::{
     base::{Index, NONE},
     etcd::{
@@ -11,18 +14,14 @@ use engine::{
         server::EtcdServer,
     },
 };
-use model::{
-    present::{
-        cluster::group::{self, PeerProgress},
-        pictures::{
-            closeup::focus::short_names,
-            parts::axis::{Column, columns},
-            rows::log::{Entry, Safety},
-        },
+use figures::{
+    read::log::{Entry, Safety},
+    scene::{
+        Anchor, Beat, Em, Hue, Layer, Origin, Rect, Shape, Style, Text, Tone,
+        columns::{Column, columns},
     },
-    scene::{Anchor, Beat, Em, Hue, Layer, Origin, Rect, Shape, Style, Text, Tone},
-    stable_sort::Order,
 };
+use model::{present::pictures::closeup::focus::short_names, stable_sort::Order};
 
 const SMALL_SHEETS_HEIGHT: Em = Em(9.6);
 /// The room before and after the logs, and the least width of an entry.

@@ -8,17 +8,12 @@ use super::{
     Drawing,
     layout::{CardFrames, Detail, Heights},
 };
-use crate::views::pictures::parts::{FOLD_WIDTH, INTERNAL_WIDTH, TallyBox};
-use model::{
-    present::{
-        cluster::tally::Topic,
-        pictures::{
-            parts::staging::CardId,
-            rows::{Blank, request::Progress},
-        },
-    },
+use account::cluster::tally::Topic;
+use figures::{
+    options::Half,
+    read::{Blank, request::Progress, staging::CardId},
     scene::{Anchor, Axis, Point, Rect, Scale, Scene, Theme},
-    state::ui::options::Half,
+    widgets::{FOLD_WIDTH, INTERNAL_WIDTH, TallyBox},
 };
 
 /// The columns that the shortest log needs.
@@ -144,7 +139,7 @@ impl Drawing<'_> {
             .with_fold_width(fold_width)
             .with_internal_width(
                 self.theme.px(INTERNAL_WIDTH),
-                self.hints.is_guided && !self.layout.needs.is_bare,
+                self.hints.options.has_subject && !self.layout.needs.is_bare,
             )
     }
 

@@ -1,7 +1,10 @@
 //! What a Raft node is besides its log: its role, its timer and votes, and its last list of jobs.
 
-use crate::views::pictures::{inside::closeup::CloseUpBuilder, parts::blue_if};
-use account::decisions::member::{Ready, last_ready};
+use crate::views::pictures::inside::closeup::CloseUpBuilder;
+use account::{
+    cluster::group,
+    decisions::member::{Ready, last_ready},
+};
 use engine::{
     base::{Index, NONE, Name},
     etcd::{
@@ -9,12 +12,12 @@ use engine::{
         server::EtcdServer,
     },
 };
-use model::{
-    present::{cluster::group, pictures::closeup::wal::RecordKind},
+use figures::{
     scene::{Anchor, Element, Em, Gauge, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
-    stable_sort::Order,
     text::Span,
+    widgets::blue_if,
 };
+use model::{present::pictures::closeup::wal::RecordKind, stable_sort::Order};
 
 const ROLES: [Role; 4] = [Role::Follower, Role::PreCandidate, Role::Candidate, Role::Leader];
 const TIMER_WIDTH: Em = Em(40.0);

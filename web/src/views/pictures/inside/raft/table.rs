@@ -1,14 +1,12 @@
 //! Raft as tables: the configuration, Progress, and the reads that wait.
 
-use crate::views::pictures::parts::details::{
+use crate::views::pictures::details::{
     Detail::{self, Line, Table, Title},
     ROWS, cells,
 };
+use account::cluster::group::{self, Count, Group};
 use engine::{base::Names, etcd::raft::Raft};
-use model::{
-    present::cluster::group::{self, Count, Group},
-    text::Words,
-};
+use model::text::Words;
 
 /// Returns the configuration, and what a candidate or a leader is waiting for.
 pub fn of_raft(words: Words, raft: &Raft, names: &Names) -> Vec<Detail> {
@@ -33,7 +31,7 @@ pub fn of_raft(words: Words, raft: &Raft, names: &Names) -> Vec<Detail> {
             Some(index) => text.quorum_agreed(it.quorum, it.voters.len(), index),
             None => text.quorum(it.quorum, it.voters.len()),
         };
-        details.push(list(&[half(at), &quorum].join(words.inspect.comma), &it.voters));
+        details.push(list(&[half(at), &quorum].join(words.rows.comma), &it.voters));
     }
     for (name, all) in
         [(text.learners, &group.learners), (text.learners_next, &group.learners_next)]

@@ -14,24 +14,20 @@ use engine::{
         wal::{DIR, segment::SEGMENT_BYTES},
     },
 };
-use model::{
-    present::pictures::{
-        closeup::{
-            focus::short_names,
-            wal::{Record, RecordContent, RecordKind, Segment, SegmentView},
-            wal_index::WalIndex,
-        },
-        parts::{
-            Label,
-            axis::{Column, around, columns},
-        },
-    },
+use figures::{
+    options::Choice,
+    read::entry::label::Label,
     scene::{
         Anchor, Beat, Element, Em, Gauge, Hue, Inner, Layer, Origin, Point, Rect, Shape, Style,
         Text, Tone,
+        columns::{Column, around, columns},
     },
-    state::ui::options::Choice,
     text::{measure, size},
+};
+use model::present::pictures::closeup::{
+    focus::short_names,
+    wal::{Record, RecordContent, RecordKind, Segment, SegmentView},
+    wal_index::WalIndex,
 };
 
 const FILE_WIDTH: Em = Em(15.0);

@@ -2,14 +2,14 @@
 
 use super::closeup::{is_yours, label_of};
 use crate::views::pictures::{
+    content,
     inside::closeup::{CloseUpBuilder, Source},
-    parts::content,
 };
 use account::survey::recent_acts;
 use engine::sim::{Action, DiskFile};
+use figures::scene::{Anchor, Beat, Em, Hue, Layer, Rect, Style, Text, Theme, Tone};
 use model::{
     present::pictures::closeup::wal::{Field, FieldValue, OpenRecord, Record, RecordContent},
-    scene::{Anchor, Beat, Em, Hue, Layer, Rect, Style, Text, Theme, Tone},
     text::Words,
 };
 

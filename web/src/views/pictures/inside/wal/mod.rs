@@ -6,21 +6,19 @@ mod segments;
 mod table;
 
 use super::{Drawing, layout::Heights};
-use crate::views::pictures::parts::style_of;
 use engine::base::Index;
-use model::{
-    present::pictures::{
+use figures::{
+    read::{
+        Blank,
         inside::wal::Wal,
-        parts::staging::CardId,
-        rows::{
-            Blank,
-            log::{Entry, Safety},
-        },
+        log::{Entry, Safety},
+        staging::CardId,
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Gauge, Inner, Origin, Rect, Scene, Style, Text, Theme,
         Tone,
     },
+    widgets::style_of,
 };
 
 pub(super) fn heights(theme: &Theme, shows_segments: bool) -> Heights {

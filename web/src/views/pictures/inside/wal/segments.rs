@@ -1,8 +1,8 @@
 //! The card of the WAL in a story about its files: the segments side by side, below the snapshot.
 
 use crate::views::pictures::inside::Drawing;
-use model::{
-    present::pictures::inside::wal::{Segment, SegmentState, Wal},
+use figures::{
+    read::inside::wal::{Segment, SegmentState, Wal},
     scene::{
         Anchor, Beat, Element, Em, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Text,
         Theme, Tone,

@@ -2,23 +2,22 @@
 
 use super::{closeup::chosen, fields::field_value};
 use crate::views::pictures::{
-    inside::closeup::Source,
-    parts::{
-        content,
-        details::{
-            Detail::{self, Line, Printed, Table, Title},
-            ROWS, cells, hex,
-        },
+    content,
+    details::{
+        Detail::{self, Line, Printed, Table, Title},
+        ROWS, cells, hex,
     },
+    inside::closeup::Source,
 };
 use account::decisions::member::{StartStep, StartView};
 use engine::{base::Names, lab::script::commands::dump};
+use figures::text::Span;
 use model::{
     present::pictures::closeup::{
         wal::{Record, Segment, SegmentView},
         wal_index::WalIndex,
     },
-    text::{Span, Words},
+    text::Words,
 };
 
 impl Source<'_> {

@@ -1,10 +1,7 @@
 //! The watchers' close-up: the last changes, and below them a line for each watcher in its group.
 
 use super::lookup;
-use crate::views::pictures::{
-    inside::closeup::{CloseUp, CloseUpBuilder, Source},
-    parts::{blue_if, watcher::last_segment},
-};
+use crate::views::pictures::inside::closeup::{CloseUp, CloseUpBuilder, Source};
 use account::steps::StepKind;
 use engine::{
     etcd::{
@@ -13,24 +10,25 @@ use engine::{
     },
     sim::Machine,
 };
-use model::{
-    present::pictures::{
-        closeup::{
-            focus::short_names,
-            watch::{self, Delivery, Group, WatcherRow},
-        },
-        inside::{backend::rows, watchers::is_watched},
-        parts::{
-            Label,
-            axis::{Column, around, columns},
-            label,
+use figures::{
+    options::Choice,
+    read::{
+        entry::label::{self, Label},
+        inside::{
+            backend::rows,
+            watchers::{Group, is_watched},
         },
     },
     scene::{
         Anchor, Beat, Em, Gauge, Hue, Inner, Layer, Origin, Point, Rect, Shape, Style, Text, Tone,
+        columns::{Column, around, columns},
     },
-    state::ui::options::Choice,
     text::names,
+    widgets::{blue_if, watcher::last_segment},
+};
+use model::present::pictures::closeup::{
+    focus::short_names,
+    watch::{self, Delivery, WatcherRow},
 };
 
 const GROUPS: [Group; 3] = [Group::Synced, Group::Unsynced, Group::Victim];
@@ -126,7 +124,7 @@ fn answer(source: &Source, all: &[WatcherRow]) -> (String, String) {
         let more = if others.is_empty() {
             words.watch.empty.into()
         } else {
-            text.watched_at(&names(words, &others))
+            text.watched_at(&names(words.pictures(), &others))
         };
         return (text.no_watchers(source.machine.id), more);
     };

@@ -9,16 +9,13 @@ use engine::{
         server::EtcdServer,
     },
 };
-use model::{
-    present::pictures::{
-        closeup::watch::{self, WatcherRow},
-        inside::watchers::is_watched,
-        parts::label,
-    },
+use figures::{
+    options::Choice,
+    read::{entry::label, inside::watchers::is_watched},
     scene::{Anchor, CubicBezier, Em, Hue, Rect, Shape, Style, Text, Tone},
-    state::ui::options::Choice,
     text::measure::count,
 };
+use model::present::pictures::closeup::watch::{self, WatcherRow};
 
 const CELL_WIDTH: Em = Em(10.0);
 const NODE_WIDTH: Em = Em(17.0);

@@ -9,13 +9,16 @@ use super::{
     Drawing,
     layout::{Detail, Heights},
 };
-use crate::views::pictures::parts::blue_if;
-use model::{
-    present::pictures::{closeup::watch::Group, inside::watchers::Stream, parts::staging::CardId},
+use figures::{
+    read::{
+        inside::watchers::{Group, Stream},
+        staging::CardId,
+    },
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Gauge, Hue, Inner, Origin, Point, Rect, Scale,
         Scene, Shape, Style, Text, Theme, Tone,
     },
+    widgets::blue_if,
 };
 
 /// A watcher's tag in a lane is at most this wide.

@@ -1,11 +1,11 @@
 //! The watchers as a table.
 
 use crate::views::pictures::{
-    inside::closeup::Source,
-    parts::details::{
+    details::{
         Detail::{self, Line, Table},
         ROWS, cells,
     },
+    inside::closeup::Source,
 };
 use engine::etcd::server::EtcdServer;
 use model::present::pictures::closeup::watch;

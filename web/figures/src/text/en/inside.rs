@@ -1,0 +1,121 @@
+//! The words inside a member.
+
+use crate::{
+    read::{inside::watchers::Group, staging::CardId},
+    words,
+};
+use engine::base::MachineId;
+
+words! {
+    /// The words on the cards inside a member.
+    pub struct InsideWords {
+        name(member: MachineId): "The inside of {member}";
+        open(part: &str): "Open the close-up: {part}";
+        card_name(CardId): {
+            Requests => "Requests",
+            Log => "Raft log",
+            Leases => "Leases",
+            Wal => "WAL",
+            Watchers => "Watchers",
+            Keys => "Key index",
+            Batch => "Batch",
+            Database => "Database",
+        };
+        /// For screen readers.
+        spoken(zone: &str, summary: &str, action: &str): "{zone}: {summary}. {action}";
+        purpose(CardId): {
+            Requests => "Your request waits here for its answer.",
+            Log => "Every write, in the order that the members agree on.",
+            Wal => "The log’s copy that survives a crash.",
+            Watchers => "Clients that hear of changes.",
+            Leases => "Timers that delete keys.",
+            Keys => "For each key, the revisions at which it changed.",
+            Batch => "Collects changes for the database.",
+            Database => "For each revision, its key and value.",
+        };
+        memory: "memory";
+        disk: "disk";
+        memory_gone: "memory is gone";
+        not_saved: ["not saved", "yet"];
+        newest_changes: "Newest changes";
+        read_back: "read back from the WAL";
+        lost_here: "was lost here";
+        apply: "apply";
+        add: "+ add";
+        none_waiting: "none waiting";
+        readable: "readable, not on disk yet";
+        segment(seq: u64): "segment {seq}";
+        covers(index: u64): "the snapshot covers entries up to {index}";
+        snapshot_at(index: u64): "snapshot at {index}";
+        trimmed_up_to(index: i64): "trimmed up to {index}";
+        to_all: "to all";
+        sending_to(members: &str): "sending it to {members} →";
+        unseen(client: u64): "c{client} is behind by these revisions";
+        segments(first: i64, last: i64): "segments {first}–{last}";
+        buffer_name: "buffer";
+        group(Group): { Synced => "synced", Unsynced => "unsynced", Victim => "victim" };
+        ended: "ended";
+        no_reads_before(revision: i64): "no reads before {revision}";
+        next(revision: i64): "waits for {revision}";
+        none: "none";
+        gone: "gone";
+        requests_waiting(n: usize): "{n} waiting";
+        committed_to(index: u64): "committed {index}";
+        applied_to(index: u64): "applied {index}";
+        syncing(index: u64): "writing {index}";
+        filled(percent: u64): "{percent}% full";
+        due(index: u64): "snapshot due at entry {index}";
+        wanted(index: u64): "needs {index}: cut at the leader";
+        kept_event: "kept event";
+        file_size(size: &str): "the file stays {size}";
+        full: "full";
+        needed: "needed";
+        rows(n: usize): { 1 => "{n} row", _ => "{n} rows" };
+        many_rows: "many rows";
+        row_name: "rows";
+        no_rows: "no new rows";
+        sent_to(client: u64): "to c{client}";
+        reading(client: u64): "c{client} reads again";
+        on_its_way: "sent, not yet received";
+        waiting: "waiting";
+        index: "Index";
+        log: "Raft log";
+        peer_log: "log";
+        term(term: u64): "term {term}";
+        applied: "applied";
+        in_all(n: usize): "{n} in all";
+        expired: "expired";
+        left_of(left: i64, ttl: i64): "{left} of {ttl} s left";
+        seconds(left: i64): "{left} s";
+        extended(ttl: i64, extra: i64): "{ttl} + {extra} s left";
+        ttl(ttl: i64): "TTL {ttl} s";
+        no_keys: "no keys";
+        on_disk: "on disk";
+        entries(span: &str): "entries {span}";
+        released: "released";
+        released_goes: "released, and goes";
+        released_kept: "released, but kept";
+        locked: "locked: a restart needs it";
+        being_written(percent: u64): "being written: {percent}% full";
+        entries_name: "entries";
+        deleted: "deleted";
+        empty: "empty";
+        snapshot: "Snapshot";
+        up_to(index: u64): "up to entry {index}";
+        /// The consistent index, in ever shorter wordings.
+        saved_up_to(index: u64): "saved up to index {index}";
+        up_to_index(index: u64): "up to index {index}";
+        index_at_most(index: u64): "index ≤ {index}";
+        received: "received";
+        not_reading(client: u64): "c{client} isn’t reading";
+        groups: ["synced", "unsynced", "victims"];
+        buffer(used: usize, all: usize): "buffer: {used} of {all}";
+        more_keys(n: usize): { 1 => "{n} more key", _ => "{n} more keys" };
+        batch: "Batch";
+        compacted_at(revision: i64): "compacted at {revision}";
+        pages_used(used: u64, free: u64): {
+            1 => "{used} page in use, {free} free",
+            _ => "{used} pages in use, {free} free",
+        };
+    }
+}

@@ -1,0 +1,176 @@
+//! Turns the page's state into the values that a picture is drawn from.
+
+use super::compaction::Preview;
+use crate::{
+    state::{
+        State,
+        lesson::session::{LessonSession, Phase},
+        mode::Narrator,
+        ui::{Room, level::Level, options::Options as UiOptions},
+    },
+    text::Words,
+};
+use account::{Account, cluster::frame::Frame};
+use engine::lab::{
+    lesson::{Figure, PicturePart, View},
+    script::Clause,
+};
+use figures::{
+    omitted::{Diagram, Omitted},
+    options::{Choice, HandleOptions, HandleVisibility, Opened, Options, Section, Selection},
+    scene::{Point, Theme},
+};
+
+pub fn account<'a>(state: &'a State, frame: &'a Frame) -> Account<'a> {
+    Account { timeline: state.lab.timeline(), frame, playhead: Some(state.lab.playhead()) }
+}
+
+/// Returns what the stage draws. A view that the reader has chosen shows everything.
+pub fn figure(state: &State) -> Figure {
+    let State { ui, guide, .. } = state;
+    let view = match ui.level {
+        Level::Rows => View::Rows,
+        Level::Terms => View::Terms,
+        Level::Member => View::Inside,
+        Level::Cluster | Level::Lanes | Level::Programs | Level::Part(_) | Level::Tool(_) => {
+            View::Ring
+        }
+    };
+    let Some(session) = guide.director() else { return Figure { view, ..Figure::default() } };
+    let lights = session.figure().lights.clone();
+    if ui.is_chosen {
+        return Figure { view, lights, ..Figure::default() };
+    }
+
+    let mut figure = Figure { lights, ..figure_of_step(session, session.is_after()) };
+    // no level stands for these views
+    let is_store = figure.view == View::Store && ui.level == Level::Cluster;
+    if !is_store && Diagram::of_view(figure.view).is_none() {
+        figure.view = view;
+    }
+    // the reader's own fault may be all about votes and heartbeats
+    if session.is_taken_over() && ui.level.is_overview() {
+        figure.without.retain(|part| *part != PicturePart::Details);
+    }
+    figure
+}
+
+/// Returns the view of a step's first picture or of its result, and who and what is in it.
+pub fn figure_of_step(session: &LessonSession, is_result: bool) -> Figure {
+    let Figure { cast, without, .. } = session.figure_of(is_result);
+    Figure {
+        view: session.view_of(is_result).0,
+        member: session.sight().member,
+        cast: cast.clone(),
+        without: without.clone(),
+        ..Figure::default()
+    }
+}
+
+/// Returns what the stage leaves out.
+pub fn omitted(state: &State) -> Omitted {
+    let first_term = state.guide.director().and_then(|it| it.lesson.first_colored_term);
+    Omitted::new(&figure(state), first_term)
+}
+
+/// Returns the member whose inside is shown, with the story that plays there.
+pub fn opened(state: &State) -> Option<Opened<'_>> {
+    if state.ui.level != Level::Member {
+        return None;
+    }
+    let (member, mode) = (state.member()?, state.mode());
+    let story = mode.story.filter(|it| it.story.member == member);
+    Some(Opened {
+        member,
+        story: story.map(|it| (&it.story, it.done)),
+        prefers_cards: mode.plot.is_some(),
+    })
+}
+
+/// Returns what the visitor has chosen for a picture in this room.
+pub fn options<'a>(
+    words: Words,
+    theme: Theme,
+    state: &'a State,
+    figure: &Figure,
+    room: Room,
+) -> Options<'a> {
+    let (State { lab, ui, .. }, mode) = (state, state.mode());
+    let UiOptions { choice, half, .. } = &ui.options;
+    let (world, composer) = (lab.timeline().world(), &lab.composer);
+    let is_left_of_stage = |(x, _): &(i32, i32)| *x <= 0;
+
+    // a class shouldn't see the handles until the teacher points there
+    let visibility = if mode.is_slide {
+        mode.handles.and(Some(HandleVisibility::OnHover))
+    } else {
+        mode.handles
+    };
+    Options {
+        section: section(state, figure.view),
+        choice: Choice { key: choice.key.clone().or(composer.key.clone()), ..*choice },
+        selection: ui.member_menu.map_or(lab.selection, Selection::Member),
+        half: *half,
+        opened: opened(state),
+        followed: mode.followed(),
+        prompt: room.prompt.filter(is_left_of_stage).map(|(x, y)| Point { x, y }),
+        endpoint: state.endpoint(),
+        pending: composer.verb.zip(composer.revision(world)),
+        compaction: Preview::new(world, composer).filter(|it| !it.is_too_old()).map(|it| it.at),
+        handles: visibility.map(|visibility| HandleOptions {
+            visibility,
+            plugged: composer.member,
+            chosen: ui.pointed.map(|pointed| pointed.subject),
+            since: mode.scene_set_at,
+        }),
+        is_guided: mode.is_staged()
+            || mode.is_figure && ui.presenting
+            || mode.step.directs_picture && !Omitted::new(figure, None).is_empty(),
+        is_figure: mode.is_figure,
+        is_slide: mode.is_slide || mode.narrator == Narrator::Editor,
+        ..Options::new(words.pictures(), theme)
+    }
+}
+
+/// Returns what the open lesson or story needs of its picture.
+fn section(state: &State, view: View) -> Section<'_> {
+    let has_story = opened(state).is_some_and(|it| it.story.is_some());
+    let start = state.mode().section_start;
+    let Some(session) = state.guide.director() else {
+        return Section {
+            start,
+            hides_future: has_story,
+            hides_steps: has_story,
+            ..Section::default()
+        };
+    };
+
+    // these views have no room for anything older than the step, or than its run
+    let began = session.answers.began.unwrap_or(0);
+    let start = if view == View::Store {
+        Some(began)
+    } else if Diagram::of_view(view).is_some() {
+        let run = session.span(&state.lab).filter(|it| it.start().0 < it.end().0);
+        Some(run.map_or(began, |it| it.start().0))
+    } else {
+        start
+    };
+
+    let is_scripted = has_story || !session.answers.has_acted;
+    let is_playing = matches!(session.phase(), Phase::BeforeTrouble | Phase::ShowingResult);
+    let mut choices = session.step().predict.iter().flat_map(|it| &it.choices);
+    Section {
+        start,
+        // in a challenge, you haven't seen the requests that led to it
+        hides_requests_until: if session.challenge.is_some() { session.answers.since } else { 0 },
+        hides_future: is_scripted,
+        hides_steps: is_scripted && (has_story || !is_playing) && !session.is_narrating(),
+        keeps_answer: true,
+        prefers_lights: !session.needs_prompt(),
+        is_at_rest: session.is_at_rest(&state.lab),
+        proven: session.proven(),
+        has_versions: choices.any(|choice| matches!(choice.clause, Clause::Version { .. })),
+        client_names: &session.lesson.client_names,
+        first_term: session.lesson.first_colored_term,
+    }
+}

@@ -34,10 +34,16 @@ pub struct Options<'a> {
     pub compaction: Option<i64>,
     /// `None` for a picture that is only there to be looked at.
     pub handles: Option<HandleOptions>,
-    pub is_guided: bool,
-    pub is_figure: bool,
-    pub is_slide: bool,
-    pub is_miniature: bool,
+    /// The last revision of a fold that the visitor has opened.
+    pub unfolded: Option<i64>,
+    /// Clients stand beside the rows as figures. Otherwise, their requests are notes at the members.
+    pub has_clients: bool,
+    /// Your command and its answer are written beside the picture, so it only notes what they don't say.
+    pub omits_your_command: bool,
+    /// The type grows up to this size where there's room.
+    pub max_type_size: i32,
+    /// The ring has no cards, and shows every link.
+    pub is_bare: bool,
 }
 
 impl Options<'_> {
@@ -57,10 +63,11 @@ impl Options<'_> {
             pending: None,
             compaction: None,
             handles: None,
-            is_guided: false,
-            is_figure: false,
-            is_slide: false,
-            is_miniature: false,
+            unfolded: None,
+            has_clients: false,
+            omits_your_command: false,
+            max_type_size: theme.type_size,
+            is_bare: false,
         }
     }
 }
@@ -76,6 +83,12 @@ pub struct Section<'a> {
     pub hides_future: bool,
     /// The text says what there is to see, so the run's steps add no remarks.
     pub hides_steps: bool,
+    /// A request doesn't say that it will never commit, which its member can't know.
+    pub hides_fate: bool,
+    /// The rows have no heartbeats, and no appends of other clients.
+    pub hides_routine: bool,
+    /// The text may speak of any member's role or term, so the ring writes them.
+    pub names_roles: bool,
     /// An answer stays when a lease runs out afterwards.
     pub keeps_answer: bool,
     /// An answer goes if the figure lights other entries.

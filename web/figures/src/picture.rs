@@ -3,12 +3,11 @@
 use crate::{
     gesture::{Gestures, subject},
     handles::HandleBuilder,
-    layouts::{FormFactor, LayoutHints, members, ring, roles, rows},
+    layouts::{FormFactor, LayoutHints, members, ring, roles, rows, store, terms},
     omitted::Omitted,
     options::{HandleVisibility, Options},
     read::{Rows, Source, disks::Disks, log::Chosen},
     scene::{Hue, Origin, Scene},
-    widgets::store,
 };
 use account::Account;
 use engine::lab::lesson::{Figure, View};
@@ -37,16 +36,16 @@ pub fn draw(
     #[expect(clippy::wildcard_enum_match_arm, reason = "the ring suits any other view")]
     let (rows, scene) = match figure.view {
         View::Store if let Some(lone) = source.omitted.lone_store => {
-            let (rows, mut scene) = store::figure::draw(words, source, hints, lone, disks);
+            let (rows, mut scene) = store::draw(words, source, hints, lone, disks);
             handles.take_if(|it| it.visibility == HandleVisibility::Unseen);
             handles.iter_mut().for_each(|it| it.subjects(&mut scene));
             (rows, scene)
         }
         View::Roles => roles::draw(words, source, hints, disks),
         View::Members => members::draw(words, source, hints, disks),
-        View::Terms => rows::terms::draw(words, source, hints, disks, &mut form_factor),
+        View::Terms => terms::draw(words, source, hints, disks, &mut form_factor),
         View::Rows | View::Inside | View::Path => {
-            rows::draw(words, source, hints, disks, handles.as_mut(), &mut form_factor)
+            rows::draw(source, hints, options, disks, handles.as_mut())
         }
         _ => ring::draw(source, hints, options, disks, handles.as_mut()),
     };

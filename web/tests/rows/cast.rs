@@ -11,7 +11,7 @@ use engine::{
 use figures::{
     layouts::{
         ring::triangle_height,
-        rows::{figure::machine_height, figure_height},
+        rows::{figure_height, machine_height},
     },
     omitted::Omitted,
     options::{Opened, Options, Section},

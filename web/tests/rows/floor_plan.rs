@@ -73,7 +73,7 @@ fn all_figures() -> impl Iterator<Item = (String, State)> {
     let all = files.flat_map(|file| figures(&file.file_name().to_string_lossy()));
     // a bare machine has no cards, and `cast.rs` looks at it
     all.filter(|(_, state)| {
-        !figures::layouts::rows::figure::is_machine(model::present::stage::omitted(state))
+        !figures::layouts::rows::is_machine(model::present::stage::omitted(state))
     })
 }
 

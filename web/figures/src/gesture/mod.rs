@@ -19,6 +19,8 @@ pub enum Gesture {
     ChooseRevision(Verb, i64),
     /// Sends a request at once, to this member or else to the usual one.
     Send(Verb, Option<MachineId>),
+    /// Opens the fold that ends with this revision.
+    Unfold(i64),
     /// Asks what an element is.
     Point(Pointed),
     /// Draws this member's store large. A second time, the ring chooses again.

@@ -10,6 +10,7 @@
 //! 3. `web/model/src/state/input/gesture.rs` runs the command. Or it changes the `Composer`, which
 //!    builds a command from clicks and shows it at the prompt.
 
+mod revision;
 mod subjects;
 
 use crate::{

@@ -8,7 +8,7 @@ use crate::{
         subject::of_entry,
     },
     read::inside::watchers::Cursor,
-    scene::{Axis, Control, ElementKind, HandleId, Id, Inner, Scene, StorePart},
+    scene::{Axis, Control, ElementKind, Exit, HandleId, Id, Inner, Scene, StorePart, Takes},
 };
 use account::survey::has_one_history;
 
@@ -17,6 +17,16 @@ impl HandleBuilder<'_> {
         // in separate clusters, elements with the same number aren't copies
         let has_copies = self.timeline.world().running_clusters().len() <= 1;
         for element in &mut scene.elements {
+            if let Some(Takes { axis: Axis::Revision, numbers, exit: Exit::Folded }) =
+                &element.takes
+            {
+                let name = self.words.handles.unfold(*numbers.start(), *numbers.end());
+                let is_number = matches!(element.id.kind, ElementKind::Span(..));
+                element.control = if is_number { Control::Button(name) } else { Control::Pointer };
+                self.gestures.handles.entry(element.id.clone()).or_default().tap =
+                    Some(Gesture::Unfold(*numbers.end()));
+                continue;
+            }
             let Some((subject, form)) = self.subject(&element.id) else { continue };
             // a generation holds its first change, and isn't a copy of it
             let is_caption = matches!(element.id.kind, ElementKind::ChangeCaption { .. });
@@ -62,8 +72,7 @@ impl HandleBuilder<'_> {
             ElementKind::Number(Axis::Index, index) if has_one_history(self.timeline.world()) => {
                 (Subject::Revision(self.timeline.revision_of(index as u64)?), Form::Entry)
             }
-            ElementKind::Number(Axis::Revision, revision)
-            | ElementKind::Span(Axis::Revision, revision) => {
+            ElementKind::Number(Axis::Revision, revision) => {
                 (Subject::Revision(revision), Form::Revision)
             }
             ElementKind::Change { revision, .. } | ElementKind::ChangeCaption { revision, .. } => {

@@ -17,11 +17,15 @@ use crate::{
         request::{Progress, Wait},
     },
     scene::{
-        Anchor, Beat, Element, ElementKind, Em, Hue, Layer, Rect, Scene, Shape, Style, TYPE_SIZE,
-        Text, Theme, Tone,
+        Anchor, Beat, Element, ElementKind, Em, Hue, Layer, Rect, Scene, Style, TYPE_SIZE, Text,
+        Theme, Tone,
     },
     text::Words,
-    widgets::{ClientFrames, Mark, Painter, Portrait, detail_id, member::body},
+    widgets::{
+        Bubble, ClientFrames, EntryTile, Face, Member, Painter, detail_id,
+        member::{Mark, Timer},
+        missing_entry,
+    },
 };
 use account::cluster::frame::{Role, Standing};
 use engine::base::NOWHERE;
@@ -90,7 +94,7 @@ pub fn draw(
     let footer = rest.take_bottom(theme.px(BRACKET_HEIGHT) + theme.px(WORDS_HEIGHT));
     if omitted.shows_any_client() {
         let frames = client_frames(&theme, &mut rest);
-        client(&Portrait { painter, theme, rows: &rows, hints }, &mut scene, &frames);
+        client(&painter, &rows, &mut scene, &frames);
     }
     let columns = columns(&theme, &list, rest, hints.stage.center_x());
 
@@ -119,15 +123,15 @@ fn client_frames(theme: &Theme, rest: &mut Rect) -> ClientFrames {
 }
 
 /// Draws the first client that has a request, or else you.
-fn client(portrait: &Portrait, scene: &mut Scene, frames: &ClientFrames) {
-    let clients = &portrait.rows.clients;
+fn client(painter: &Painter, rows: &Rows, scene: &mut Scene, frames: &ClientFrames) {
+    let clients = &rows.clients;
     let asking = clients.iter().find(|it| it.request.is_some());
     let Some(mut client) = asking.or(clients.first()).cloned() else { return };
     // there's no wire on which it could travel
     if let Some(request) = client.request.as_mut().filter(|it| !it.has_ended()) {
         request.progress = Progress::Waiting(Wait::Other);
     }
-    portrait.client(scene, &client, frames);
+    frames.draw(painter, scene, Bubble { rows, client: &client });
 }
 
 /// Returns the members' columns, as near to `center_x` as the frame allows. Learners stand apart.
@@ -160,9 +164,15 @@ impl Figure<'_> {
         if let Some(row) = self.rows.row(view.id) {
             let row = Row { member: view.clone(), ..row.clone() };
             marks = Mark::of(&row, view.runs() && !member.is_present);
-            painter.marked_member(scene, (self.rows, &row), &marks, circle, column);
+            Member {
+                marks: marks.clone(),
+                timer: Timer::Never,
+                ..Member::button(painter.words, &row)
+            }
+            .draw(painter, scene, circle);
+            marks.extend(view.paused.then_some(Mark::Paused));
         } else {
-            let mut circle = body(view, circle);
+            let mut circle = Member::new(view).body(circle);
             if view.id == NOWHERE {
                 circle.id = detail_id(Layer::Elements, "member", nth).shared();
                 circle.captions[0].text = "?".into();
@@ -191,16 +201,19 @@ impl Figure<'_> {
         let side = frame.height();
         let Some((entry, safety)) = &member.write else {
             let (id, rect) = (ElementKind::Missing.of(view.id), frame.at_most(side, side));
-            return Element::new(id, rect, Shape::Box(side / 5), Style::Hollow);
+            return missing_entry(painter, id, Vec::new(), rect);
         };
 
         let most = (frame.width() - theme.gap).max(side);
-        let lines = painter.tile_lines(entry, false, most);
-        let text = lines.iter().filter(|it| !it.is_pictorial()).map(|it| theme.width(it));
-        let rect = frame.at_most((text.sum::<i32>() + theme.margin).clamp(side, most), side);
+        let tile = EntryTile {
+            entry,
+            safety: *safety,
+            face: Face::Value,
+            is_down: view.role == Role::Crashed,
+        };
         let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(view.id);
-        let tile = painter.entry_with(id, entry, *safety, lines, rect).changes(Beat::Commit);
-        if view.role == Role::Crashed { tile.hue(Hue::Grey).classes("entry faded") } else { tile }
+        tile.element(painter, id, frame.at_most(tile.width(painter, side).min(most), side))
+            .changes(Beat::Commit)
     }
 
     fn brackets(&self, scene: &mut Scene) {

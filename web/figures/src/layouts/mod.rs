@@ -5,5 +5,7 @@ pub mod members;
 pub mod ring;
 pub mod roles;
 pub mod rows;
+pub mod store;
+pub mod terms;
 
 pub use hints::{FormFactor, LayoutHints};

@@ -34,9 +34,10 @@ pub struct Client {
 /// Returns the clients, you first.
 pub(super) fn read(source: &Source, read: &Rows) -> Vec<Client> {
     let (rows, drawn) = (&read.rows, Vec::from_iter(read.requests()));
-    let (timeline, Some(start)) = (source.timeline, source.section.start) else {
+    if !source.has_clients && source.section.start.is_none() {
         return Vec::new();
-    };
+    }
+    let (timeline, start) = (source.timeline, source.section.start.unwrap_or(0));
     // a client that is about to act stands there already, so that no other has to make room
     let acts = &timeline.acts()[timeline.acts().partition_point(|act| act.moment <= start)..];
     let acts = || acts[acts.len().saturating_sub(SEARCHED_ACTS)..].iter();

@@ -31,7 +31,7 @@ use crate::{
 };
 use account::{
     cluster::{
-        frame::MemberView,
+        frame::{MemberView, PacketView},
         tally::{Tally, Topic},
     },
     steps::{StepKind, Turn},
@@ -42,7 +42,10 @@ use disks::Disks;
 use engine::{
     base::{Bytes, Index, MachineId, Time, stable_sort::Order},
     etcd::raft,
-    lab::insight::story::{Focus, Kind},
+    lab::{
+        insight::story::{Focus, Kind},
+        script::TERMINAL,
+    },
     sim::{ClientId, MomentId, Peer, timeline::Timeline},
 };
 use inside::{Inside, Reader, watchers::Watchers};
@@ -51,7 +54,7 @@ use narration::{Narration, Remark};
 use network::Network;
 use outlook::Outlook;
 use pins::Pins;
-use request::Request;
+use request::{Progress, Request, Wait};
 use script::Script;
 pub use source::Source;
 use staging::CardId;
@@ -97,6 +100,7 @@ pub struct Rows {
     pub omitted: Omitted,
     /// A lesson points at a term, so each member needs its own label for that.
     pub names_each_term: bool,
+    hides_fate: bool,
 }
 
 /// One member.
@@ -199,6 +203,8 @@ impl Rows {
         pins.add_steps(&outlook, narration.step.as_ref(), script.is_some(), source.omitted);
         pins.revisions
             .extend(request.as_ref().and_then(|it| it.reads_at).filter(|_| store_keys > 0));
+        pins.revisions
+            .extend(request.iter().flat_map(|it| &it.returned).map(|(_, revision)| *revision));
         pin(&members, &mut pins);
         internal::hide_housekeeping(source, &members, &mut pins);
         let agreement = log::agreement(&members);
@@ -243,6 +249,7 @@ impl Rows {
             reveal: reveal.clone(),
             omitted: source.omitted,
             names_each_term: pins.has_terms,
+            hides_fate: source.section.hides_fate,
             index_count,
             revision_count,
             indexes,
@@ -349,6 +356,41 @@ impl Rows {
         }
     }
 
+    /// Returns the revision of a key's change that the followed request has written at a member, or has read there.
+    pub fn lit(&self, member: MachineId, key: &Bytes) -> Option<i64> {
+        let followed = self.followed_revision_at(member)?;
+        match self.request.as_ref().filter(|request| request.read.is_some()) {
+            Some(read) => read
+                .returned
+                .iter()
+                .find(|(returned, _)| returned == key)
+                .map(|(_, revision)| *revision),
+            None => Some(followed),
+        }
+    }
+
+    /// Returns true for a message of a request that is drawn.
+    pub fn is_followed(&self, packet: &PacketView) -> bool {
+        self.requests().any(|request| request.packets.contains(&packet.id))
+    }
+
+    pub fn is_yours(&self, packet: &PacketView) -> bool {
+        [packet.from, packet.to].contains(&Peer::Client(TERMINAL)) || self.is_followed(packet)
+    }
+
+    /// Returns a request as a note tells it, or `None` if the note would be there before the request is.
+    pub fn as_told(&self, request: &Request) -> Option<Request> {
+        let is_connecting = request.progress == Progress::Waiting(Wait::Connection);
+        if is_connecting && self.narration.is_sending() && self.outlook.endpoint.is_some() {
+            return None;
+        }
+        let mut told = request.clone();
+        if request.is_doomed && request.is_waiting() && !self.hides_fate {
+            told.progress = Progress::Waiting(Wait::InVain);
+        }
+        Some(told)
+    }
+
     /// Returns the entry that a restart has applied again, in a member with cards left out.
     pub fn read_back(&self, member: MachineId) -> Option<Index> {
         let applied = self.row(member)?.log.as_ref().ok()?.applied?;
@@ -451,6 +493,7 @@ fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
         if !request.label.is_range || request.read.is_some() {
             focus.keys.extend(request.key.clone());
         }
+        focus.keys.extend(request.returned.iter().skip(1).map(|(key, _)| key.clone()));
     }
     focus
 }

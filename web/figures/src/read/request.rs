@@ -1,6 +1,8 @@
 //! The one request that is followed: where it is, who has confirmed it, and how it ended.
 
-use super::{entry::label::Label, network::Lost, script::Script, staging::Facet, turn::Reveal};
+use super::{
+    entry::label::Label, network::Lost, script::Script, staging::Facet, store::KEYS, turn::Reveal,
+};
 use account::{
     answer::{Answer, ReadResult, Success, has_no_verdict, is_outdated},
     cluster::tally::{Tally, Topic},
@@ -55,6 +57,8 @@ pub struct Request {
     /// The revision that it made, or that it found at its member.
     pub written: Option<i64>,
     pub read: Option<i64>,
+    /// The first keys that a read has returned, each with the revision of its last change.
+    pub returned: Vec<(Bytes, i64)>,
     pub flag: Option<Flag>,
     pub tally: Option<Tally>,
     /// Its messages that are on their way.
@@ -218,6 +222,7 @@ impl Request {
         }
         if reveal.pending.contains(&Facet::Revision) && reveal.is_about(self.member) {
             (self.written, self.read) = (None, None);
+            self.returned.clear();
         }
     }
 
@@ -247,12 +252,24 @@ impl Request {
             id: None,
             written: None,
             read: None,
+            returned: Vec::new(),
             flag: None,
             tally: None,
             packets: Vec::new(),
             trails: Vec::new(),
             lost: Vec::new(),
         }
+    }
+
+    /// Returns true if there's more to say of it than its command and its answer do.
+    pub fn is_notable(&self) -> bool {
+        let is_plain = matches!(
+            self.progress,
+            Progress::Waiting(Wait::Other | Wait::Step(_))
+                | Progress::Returning(_, Answer::Ok(_))
+                | Progress::Ended(Answer::Ok(_))
+        );
+        !is_plain || self.is_doomed || self.is_serializable
     }
 
     /// Returns true while its member owes it an answer.
@@ -512,6 +529,8 @@ impl Request {
         else {
             return answer;
         };
+        self.returned =
+            range.kvs.iter().take(KEYS).map(|kv| (kv.key.clone(), kv.mod_revision)).collect();
         let found = range.kvs.first();
         self.read = found.map(|kv| kv.mod_revision);
         self.key = found.map(|kv| kv.key.clone()).or(self.key.take());

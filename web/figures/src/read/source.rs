@@ -28,12 +28,24 @@ pub struct Source<'a> {
     pub opened: Option<Opened<'a>>,
     /// The revision of a compaction that is being previewed.
     pub compaction: Option<i64>,
+    /// The last revision of a fold that is opened.
+    pub unfolded: Option<i64>,
+    pub has_clients: bool,
 }
 
 impl<'a> Source<'a> {
     pub fn new(account: Account<'a>, figure: &'a Figure, options: &'a Options<'a>) -> Source<'a> {
         let Account { timeline, frame, playhead } = account;
-        let Options { section, ref choice, followed, opened, compaction, .. } = *options;
+        let Options {
+            section,
+            ref choice,
+            followed,
+            opened,
+            compaction,
+            unfolded,
+            has_clients,
+            ..
+        } = *options;
         Source {
             timeline,
             frame,
@@ -46,6 +58,8 @@ impl<'a> Source<'a> {
             followed,
             opened,
             compaction,
+            unfolded,
+            has_clients,
         }
     }
 

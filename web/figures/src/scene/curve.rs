@@ -142,6 +142,12 @@ impl CubicBezier {
         mix(mix(mix(from, one), middle), mix(middle, mix(two, to)))
     }
 
+    /// Returns it as straight pieces.
+    pub fn flattened(self) -> Polyline {
+        const PIECES: u32 = 16;
+        Polyline((0..=PIECES).map(|piece| self.at(f64::from(piece) / f64::from(PIECES))).collect())
+    }
+
     /// Returns the nearest pixel.
     pub fn point(self, progress: f64) -> Point {
         self.at(progress).round()

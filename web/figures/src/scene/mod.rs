@@ -36,8 +36,7 @@ pub use theme::{Em, MeasureText, TYPE_SIZE, Theme};
 pub use transition::{Pace, Transition};
 
 /// The size of a message that stands still beside a text.
-const MARK_WIDTH: i32 = 8;
-const MARK_HEIGHT: i32 = 12;
+const MARK_SIZE: i32 = 12;
 
 /// One picture.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -69,7 +68,7 @@ impl Scene {
 
     /// Stops the time. A message that would stand on a text or on another message becomes a small mark.
     pub fn freeze(&mut self) {
-        self.add_tracks();
+        self.add_tails();
         let is_resting = |element: &&Element| element.flight().is_none();
         let texts = self.elements.iter().filter(is_resting).flat_map(Element::text_places);
         let mut taken: Vec<Rect> = texts.collect();
@@ -83,42 +82,24 @@ impl Scene {
                 continue;
             }
 
-            // on the ring it has to stay on its link
-            element.rect = if matches!(element.id.kind, ElementKind::Ring(_)) {
-                Rect::square(rect.center(), MARK_HEIGHT)
-            } else {
-                Rect::around(rect.right, rect.center_y(), MARK_WIDTH, MARK_HEIGHT)
-            };
+            element.rect = Rect::square(rect.center(), MARK_SIZE);
             element.style = Style::Solid;
             element.captions.clear();
         }
     }
 
-    /// A message that stands still needs its way, or it would be a stray dot. One with words has its
-    /// link already, and gets a strong line as far as it has come.
-    fn add_tracks(&mut self) {
-        let tracks = self.elements.iter().filter_map(|element| {
-            match (&element.id.kind, &element.flight()?.way) {
-                (&ElementKind::Message(packet), MotionPath::CubicBezier(way))
-                    if self.find(&ElementKind::Track(packet).shared()).is_none() =>
-                {
-                    Some(Element::curve(ElementKind::Track(packet).shared(), *way, Style::Wire))
-                }
-                (&ElementKind::Ring(Ring::Packet(packet)), _) => {
-                    let Shape::Curve(link) = self.find(&ElementKind::Track(packet).shared())?.shape
-                    else {
-                        return None;
-                    };
-                    let tail = CubicBezier::straight(link.from, element.rect.center());
-                    Some(
-                        Element::curve(Ring::Tail(packet).shared(), tail, Style::Line)
-                            .hue(element.hue),
-                    )
-                }
-                _ => None,
-            }
+    /// A message with words that stands still gets a strong line as far as it has come along its link.
+    fn add_tails(&mut self) {
+        let tails = self.elements.iter().filter_map(|element| {
+            let ElementKind::Ring(Ring::Packet(packet)) = element.id.kind else { return None };
+            element.flight()?;
+            let Shape::Curve(link) = self.find(&ElementKind::Track(packet).shared())?.shape else {
+                return None;
+            };
+            let tail = CubicBezier::straight(link.from, element.rect.center());
+            Some(Element::curve(Ring::Tail(packet).shared(), tail, Style::Line).hue(element.hue))
         });
-        self.elements.splice(..0, Vec::from_iter(tracks));
+        self.elements.splice(..0, Vec::from_iter(tails));
     }
 
     /// Removes the bare texts that a flag or a handle would cover.

@@ -165,7 +165,7 @@ fn rounded(x: f64, y: f64, radius: f64) -> String {
 fn capsule(x: f64, y: f64, is_start_open: bool, is_end_open: bool) -> String {
     let r = x.min(y);
     let left = if is_start_open { -x } else { hundredths(r - x) };
-    let right = hundredths(x - if is_end_open { TIP.min(r) } else { r });
+    let right = hundredths(x - if is_end_open { (r / 2.0).max(TIP).min(r) } else { r });
     let start = if is_start_open { String::new() } else { format!("A{r} {y} 0 0 1 {left} -{y}") };
     let end = if is_end_open { format!("L{x} 0L") } else { format!("A{r} {y} 0 0 1 ") };
     format!("M{left} -{y}H{right}{end}{right} {y}H{left}{start}Z")

@@ -23,9 +23,8 @@ pub enum Style {
     /// A card of the ring, and its shadow. A filter would be painted again for each frame.
     Raised,
     Shadow,
-    /// A generation or a row of the database, and a generation that has a watcher.
+    /// A generation, or a row of the database.
     Band,
-    Watched,
     /// The lightest fill.
     Soft,
     /// A fill that lets the ground show through.
@@ -47,8 +46,12 @@ pub enum Style {
     Dotted,
     /// Several entries or revisions in one.
     Folded,
-    /// The place of something that isn't there.
+    /// The outline of something that is gone, or has yet to come.
     Hollow,
+    /// The place of an entry that a member lacks.
+    Missing,
+    /// The page's own ground.
+    Paper,
     /// The usual line in the element's hue, and a half transparent one.
     Line,
     Faint,
@@ -81,7 +84,7 @@ impl Style {
             Style::Shadow => "is-shadow",
             Style::Idle => "is-idle",
             Style::Band => "is-band",
-            Style::Watched => "is-watched",
+
             Style::Wash => "is-wash",
             Style::Veil => "is-veil",
             Style::Soft => "is-soft",
@@ -94,6 +97,8 @@ impl Style {
             Style::Dotted => "is-dotted",
             Style::Folded => "is-folded",
             Style::Hollow => "is-hollow",
+            Style::Missing => "is-missing",
+            Style::Paper => "is-paper",
             Style::Line => "is-line",
             Style::Inverse => "is-inverse",
             Style::Faint => "is-faint",

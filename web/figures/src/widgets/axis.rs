@@ -1,67 +1,105 @@
-//! The numbers above the columns: square for an index, and round for a revision.
+//! The numbers above the columns. They have no boxes, and a fold has its range.
 
 use super::Painter;
 use crate::{
     read::Rows,
     scene::{
-        Anchor, Axis, Control, Element, ElementKind, Exit, Hue, Id, Rect, Scale, Scene, Shape,
-        Style, Text, Tone,
+        Anchor, Axis, Beat, Control, Element, ElementKind, Exit, Hue, Id, Rect, Scale, Scene,
+        Shape, Style, Text, Tone, columns::Column,
     },
-    text::measure::count,
 };
-use engine::base::Index;
+use engine::base::{Index, MachineId};
 
-impl Painter<'_> {
-    pub fn axis(&self, scene: &mut Scene, rows: &Rows, axis: Axis, scale: Scale, line: Rect) {
-        let is_omitted =
-            if axis == Axis::Index { rows.omitted.indexes } else { rows.omitted.revisions };
-        if is_omitted {
-            return;
-        }
+pub struct Numbers<'a> {
+    pub axis: Axis,
+    pub scale: Scale<'a>,
+    /// The member whose axis it is, unless all share it.
+    pub member: Option<MachineId>,
+    /// Later numbers aren't written.
+    pub last: i64,
+    /// These are blue.
+    pub yours: Vec<i64>,
+    /// The index at which the logs differ.
+    pub conflict: Option<i64>,
+}
 
-        let theme = &self.theme;
-        let (followed, chosen, shape, anchor) = match axis {
+impl<'a> Numbers<'a> {
+    /// Returns the axis that all rows share.
+    pub fn of_rows(rows: &Rows, axis: Axis, scale: Scale<'a>) -> Numbers<'a> {
+        let (yours, conflict) = match axis {
             Axis::Index => {
-                let followed = rows
-                    .request
-                    .as_ref()
-                    .and_then(|it| it.index.or(it.flag.map(|flag| flag.index)));
-                let chosen = rows.chosen.first().map(|entry| entry.index as i64);
-                (followed.map(|it| it as i64), chosen, Shape::Box(theme.gap), Anchor::Middle)
+                let chosen = rows.chosen.first().map(|entry| entry.index);
+                (
+                    chosen.or(rows.focus.index).map(|it| it as i64),
+                    rows.agreement.conflict().map(|it| it as i64),
+                )
             }
-            // a revision begins at its dot, and its value runs on to the right
-            Axis::Revision => (rows.followed_revision(), None, Shape::Round, Anchor::Start),
+            Axis::Revision => (rows.followed_revision(), None),
         };
-
-        for (position, column) in scale.columns.iter().enumerate() {
-            let frame = scale.column(position, line);
-            let text = self.range(column.from, column.to, frame.width() - theme.gap);
-            let width = (theme.width(&text) + theme.padding).max(theme.button_height);
-            let rect = frame.align(width.min(frame.width()), theme.button_height, anchor);
-
-            let id = ElementKind::Number(axis, column.to).shared();
-            let mut number = if column.is(chosen) {
-                theme.tile(id, &[text], Style::Solid, rect)
-            } else if column.is(followed) {
-                theme.tile(id, &[text], Style::Solid, rect).hue(Hue::You)
-            } else if axis == Axis::Index
-                && column.is(rows.agreement.conflict().map(|it| it as i64))
-            {
-                theme.tile(id, &[text], Style::Solid, rect).hue(Hue::Alarm)
-            } else {
-                theme.tile(id, &[text.tone(Tone::Muted)], Style::Card, rect)
-            };
-            if column.is_fold() {
-                number.id = ElementKind::Span(axis, column.from).shared();
-                number = number.takes(axis, column.from..=column.to, Exit::Folded);
-            }
-            if axis == Axis::Index {
-                number.control = Control::Button(self.words.rows.entry_name(column.to as Index));
-            }
-            scene.add(number.shape(shape.clone()));
+        Numbers {
+            axis,
+            scale,
+            member: None,
+            last: i64::MAX,
+            yours: Vec::from_iter(yours),
+            conflict,
         }
     }
 
+    /// Returns the width that a column needs for its number or its range.
+    pub fn width(painter: &Painter, column: &Column) -> i32 {
+        painter.theme.width(&text(column.from, column.to)) + painter.theme.gap
+    }
+
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, line: Rect) {
+        let (theme, &Numbers { axis, scale, member, .. }) = (&painter.theme, self);
+
+        // a jump in the numbers would look like a hole, which a log never has
+        let is_hidden = |position: &usize| scale.column(*position, line).width() == 0;
+        let first =
+            (0..scale.columns.len().saturating_sub(1)).rfind(is_hidden).map_or(0, |at| at + 1);
+        let columns = scale.columns.iter().enumerate().skip(first);
+        for (position, column) in columns.filter(|(at, it)| it.from <= self.last && !is_hidden(at))
+        {
+            let (frame, to) = (scale.column(position, line), column.to.min(self.last));
+            let tone = if column.is(self.conflict) {
+                Tone::Alarm
+            } else if self.yours.iter().any(|number| column.is(Some(*number))) {
+                Tone::Hue
+            } else {
+                Tone::Muted
+            };
+            let text = theme.fit([text(column.from, to).tone(tone)], frame.width() - theme.stroke);
+            let width = (theme.width(&text) + theme.padding).max(theme.button_height);
+            let rect = frame.at_most(width, theme.button_height);
+
+            let kind = if column.is_fold() {
+                ElementKind::Span(axis, column.from)
+            } else {
+                ElementKind::Number(axis, to)
+            };
+            let mut number = theme
+                .tile(Id { member, kind }, &[text], Style::Clear, rect)
+                .shape(Shape::Round)
+                .hue(Hue::You);
+            if column.is_fold() {
+                number = number.takes(axis, column.from..=to, Exit::Folded);
+            }
+            scene.add(match axis {
+                Axis::Index => {
+                    number.control(Control::Button(painter.words.rows.entry_name(to as Index)))
+                }
+                Axis::Revision => number.beat(Beat::Apply),
+            });
+        }
+    }
+}
+
+fn text(from: i64, to: i64) -> Text {
+    if from == to { Text::literal(to).bold() } else { Text::literal(format!("{from}–{to}")) }
+}
+
+impl Painter<'_> {
     /// Returns the chip of a database's consistent index.
     pub fn saved_index(&self, id: Id, index: Index, frame: Rect, anchor: Anchor) -> Element {
         let (theme, text) = (&self.theme, &self.words.inside);
@@ -74,14 +112,5 @@ impl Painter<'_> {
         let width = frame.width() - theme.padding;
         let words = theme.fit(wordings.map(|it| Text::words(it).bold()), width);
         theme.chip(id, words, Style::Solid, frame, anchor).aliases([text.saved_up_to(index)])
-    }
-
-    /// Returns the numbers from one to another, or their count if those don't fit.
-    pub fn range(&self, from: i64, to: i64, width: i32) -> Text {
-        if from == to {
-            return self.theme.fit([Text::literal(to)], width);
-        }
-        let wordings = [format!("{from}–{to}"), count(to - from + 1), "…".into()];
-        self.theme.fit(wordings.map(Text::literal), width)
     }
 }

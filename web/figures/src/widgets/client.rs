@@ -1,8 +1,12 @@
-//! A client in a lesson's figure: its person with its name, and the bubble of its request.
+//! A client: a figure with its name, and a bubble with what it asks or has received.
 
-use super::{Painter, entry::verb, whole_or_cut};
+use super::{
+    Painter,
+    member::{MARK_SIZE, Mark},
+    whole_or_cut,
+    wording::verb,
+};
 use crate::{
-    layouts::LayoutHints,
     read::{
         Rows,
         clients::Client,
@@ -17,8 +21,87 @@ use account::answer::Answer;
 use engine::{
     etcd::server::RpcError,
     lab::script::TERMINAL,
-    sim::{ClientError, Peer},
+    sim::{ClientError, ClientId, Peer},
 };
+
+/// You're blue, another client is dark, and one that is frozen is grey.
+#[derive(Clone, Copy)]
+pub struct ClientFigure {
+    pub id: ClientId,
+    pub is_paused: bool,
+}
+
+impl ClientFigure {
+    pub const YOU: ClientFigure = ClientFigure { id: TERMINAL, is_paused: false };
+
+    pub fn of(client: &Client) -> ClientFigure {
+        ClientFigure { id: client.id, is_paused: client.is_paused }
+    }
+
+    pub fn hue(self) -> Hue {
+        match self {
+            ClientFigure { is_paused: true, .. } => Hue::Grey,
+            ClientFigure { id: TERMINAL, .. } => Hue::You,
+            ClientFigure { .. } => Hue::Ink,
+        }
+    }
+
+    pub fn name(self, painter: &Painter, width: i32) -> Text {
+        let name = match painter.names.client(self.id) {
+            Some(name) => painter.theme.fit(whole_or_cut(name).map(Text::bold), width),
+            None if self.id == TERMINAL => Text::words(painter.words.ring.you),
+            None => Text::literal(Peer::Client(self.id)),
+        };
+        name.bold().tone(Tone::Hue)
+    }
+
+    /// Draws the figure. Its name stands as near to it as its `room` allows.
+    pub fn draw(self, painter: &Painter, scene: &mut Scene, figure: Rect, room: Option<Rect>) {
+        let (theme, mut element) = (&painter.theme, self.element(Rect::default()));
+        let name = room.map(|room| {
+            let text = self.name(painter, room.width());
+            let place = Rect::around(figure.center_x(), room.center_y(), theme.width(&text), 0);
+            (text, room.with_x_of(place.clamp_x(room)))
+        });
+        element.rect = name.as_ref().map_or(figure, |(_, place)| figure.union(*place));
+        element =
+            theme.write(element, &self.person(painter, figure.width()), figure, Anchor::Middle);
+        if let Some((text, place)) = name {
+            element = theme.write(element, &text, place, Anchor::Middle);
+        }
+        scene.add(element);
+
+        if self.is_paused && figure.width() >= 2 * MARK_SIZE {
+            let corner = Point { x: figure.right - theme.gap, y: figure.top + MARK_SIZE / 2 };
+            Mark::Paused.draw(scene, None, self.id as usize, corner);
+        }
+    }
+
+    /// Returns a small figure in one line with its name and the first of these states that fits.
+    pub fn in_line(self, painter: &Painter, states: Vec<Text>, line: Rect) -> Element {
+        let theme = &painter.theme;
+        let name = self.person(painter, line.height() - theme.stroke)
+            + self.name(painter, line.width() / 2);
+        let text = theme.fit(
+            states.into_iter().map(|state| name.clone() + state).chain([name.clone()]),
+            line.width() - theme.gap,
+        );
+        let rect = line.align(theme.width(&text) + theme.gap, line.height(), Anchor::Start);
+        theme.write(self.element(rect).shape(Shape::Round), &text, rect, Anchor::Middle)
+    }
+
+    fn person(self, painter: &Painter, side: i32) -> Text {
+        let word =
+            if self.id == TERMINAL { painter.words.ring.you } else { painter.words.ring.client };
+        Text::glyph(Glyph::Person, side, word).tone(Tone::Hue)
+    }
+
+    fn element(self, rect: Rect) -> Element {
+        let kind = if self.id == TERMINAL { Ring::You } else { Ring::Client(self.id) };
+        let element = Element::new(kind.shared(), rect, Shape::None, Style::Clear).hue(self.hue());
+        element.classes("client").aliases([Peer::Client(self.id).to_string()])
+    }
+}
 
 /// The frames of one client.
 pub struct ClientFrames {
@@ -30,29 +113,23 @@ pub struct ClientFrames {
     pub outlet: Point,
 }
 
-/// What a client's figure and its bubble are drawn from.
-pub struct Portrait<'a> {
-    pub painter: Painter<'a>,
-    pub theme: Theme,
-    pub rows: &'a Rows,
-    pub hints: &'a LayoutHints,
-}
-
-/// Draws a client at the top of a frame, as a figure between its bubble and its name.
-pub fn tall_client(
-    painter: Painter,
-    scene: &mut Scene,
-    rows: &Rows,
-    hints: &LayoutHints,
-    client: &Client,
-    mut frame: Rect,
-) {
-    let place =
-        ClientFrames::tall(&hints.theme, frame.take_top(hints.theme.px(ClientFrames::TALL_HEIGHT)));
-    Portrait { painter, theme: painter.theme, rows, hints }.client(scene, client, &place);
-}
-
 impl ClientFrames {
+    /// Draws a client and its bubble.
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, bubble: Bubble) {
+        ClientFigure::of(bubble.client).draw(painter, scene, self.figure, Some(self.name));
+        let Some(mut bubble) = bubble.element(painter, self.bubble.width()) else { return };
+
+        let (width, height) = (bubble.rect.width(), self.bubble.height());
+        bubble.rect = self.bubble.align(width, height, Anchor::Start);
+        if self.bubble.bottom <= self.figure.top {
+            let x = self.figure.center_x();
+            bubble.rect =
+                Rect::around(x, self.bubble.center_y(), width, height).clamp_x(self.bubble);
+            bubble.shape = Shape::Callout { radius: height / 2, tip_x: x - bubble.rect.center_x() };
+        }
+        scene.add(bubble);
+    }
+
     /// With its bubble above and its name below.
     pub const TALL_HEIGHT: Em = Em(8.0);
 
@@ -68,109 +145,66 @@ impl ClientFrames {
     }
 }
 
-impl Portrait<'_> {
-    pub fn client(&self, scene: &mut Scene, client: &Client, place: &ClientFrames) {
-        let theme = &self.theme;
-        scene.add(self.painter.client_figure(client, place.figure, place.name));
+/// What a client asks, or has received.
+#[derive(Clone, Copy)]
+pub struct Bubble<'a> {
+    pub rows: &'a Rows,
+    pub client: &'a Client,
+}
 
-        let width = place.bubble.width() - 2 * theme.padding;
+impl Bubble<'_> {
+    /// Returns the bubble around the origin, unless there's nothing to say.
+    pub fn element(self, painter: &Painter, width: i32) -> Option<Element> {
+        let (Bubble { rows, client }, width) = (self, width - 2 * painter.theme.padding);
+
         // a client that watches its own write learns more from the event than from the OK
         let newest = client.events.as_ref().and_then(|events| events.last());
         let bubble = match &client.request {
             Some(request) if request.has_ended() && newest == Some(&request.label) => {
-                self.received(client, width)
+                self.received(painter, width)
             }
-            Some(request) if !client.is_paused || request.has_ended() => self.asked(request, width),
-            _ => self.received(client, width),
+            // on its way, it's a message on the wire
+            Some(Request { progress: Progress::Sent(_), .. })
+                if rows.script.is_none() && !client.is_paused =>
+            {
+                return None;
+            }
+            Some(request) if !client.is_paused || request.has_ended() => {
+                painter.request_bubble(&rows.as_told(request)?, width)
+            }
+            Some(_) | None => self.received(painter, width),
         };
-        let Some(mut bubble) = bubble.filter(|it| !it.captions.is_empty()) else { return };
-
-        let is_above = place.bubble.bottom <= place.figure.top;
-        let (width, height) = (bubble.rect.width(), place.bubble.height());
-        bubble.rect = place.bubble.align(width, height, Anchor::Start);
-        if is_above {
-            let x = place.figure.center_x();
-            bubble.rect =
-                Rect::around(x, place.bubble.center_y(), width, height).clamp_x(place.bubble);
-            bubble.shape = Shape::Callout { radius: height / 2, tip_x: x - bubble.rect.center_x() };
-        }
-        scene.add(bubble);
-    }
-
-    /// Returns the bubble of a request, which has the answer once that has arrived.
-    fn asked(&self, request: &Request, width: i32) -> Option<Element> {
-        // on its way, it's a message on the wire
-        if matches!(request.progress, Progress::Sent(_)) && self.rows.script.is_none() {
-            return None;
-        }
-        Some(self.painter.request_bubble(&self.hints.as_told(self.rows, request)?, width))
+        (!bubble.captions.is_empty()).then_some(bubble)
     }
 
     /// Returns the bubble of a client that watches, or that is paused.
-    fn received(&self, client: &Client, width: i32) -> Option<Element> {
-        let (painter, theme, words) = (&self.painter, &self.theme, self.painter.words);
+    fn received(self, painter: &Painter, width: i32) -> Element {
+        let (Bubble { rows, client }, words) = (self, painter.words);
         let events = client.events.as_deref().unwrap_or_default();
         let mut wordings = Vec::new();
         if client.is_paused {
             wordings.push(Text::note(words.stage.paused));
         }
-        for first in 0..events.len() {
-            let signs = events[first..].iter().map(|event| painter.label_word(event, width));
-            let signs = signs.reduce(|earlier, next| {
-                if next.is_pictorial() {
-                    earlier + next
-                } else {
-                    earlier + Text::literal("·") + next
-                }
-            });
-            wordings.extend(signs);
-        }
+        wordings.extend((0..events.len()).map(|first| painter.events(&events[first..], width)));
         wordings.extend(client.events.as_ref().map(|_| Text::note(words.rows.watches)));
-        let text = theme.fit(wordings.into_iter().map(Text::bold), width);
+        let text = painter.theme.fit(wordings.into_iter().map(Text::bold), width);
 
         // its menu is that of its watcher
-        let row = client.member.and_then(|member| self.rows.row(member));
+        let row = client.member.and_then(|member| rows.row(member));
         let cursor =
             row.and_then(|row| row.watchers.cursors.iter().find(|it| it.client == client.id));
         let id = match row.zip(cursor) {
             Some((row, cursor)) => Inner::Watcher(cursor.id).of(row.member.id),
             None => Ring::Bubble(client.id).shared(),
         };
-        let bubble = painter.pill(id, text, Style::Outlined).hue(client_hue(client));
-        let aliases = events.iter().flat_map(|event| event.aliases());
+        let bubble = painter.pill(id, text, Style::Outlined).hue(ClientFigure::of(client).hue());
         let group = cursor.map(|it| format!("{:?}", it.group).to_lowercase()).unwrap_or_default();
-        Some(bubble.aliases(aliases).classes(&group).beat(Beat::Request).changes(Beat::Answer))
+        let aliases = events.iter().flat_map(|event| event.aliases());
+        bubble.aliases(aliases).classes(&group).beat(Beat::Request).changes(Beat::Answer)
     }
 }
 
 impl Painter<'_> {
-    pub fn client_name(&self, client: &Client, width: i32) -> Text {
-        let name = match self.names.client(client.id) {
-            Some(name) => self.theme.fit(whole_or_cut(name).map(Text::bold), width),
-            None if client.id == TERMINAL => Text::words(self.words.ring.you),
-            None => Text::literal(Peer::Client(client.id)),
-        };
-        name.bold().tone(Tone::Hue)
-    }
-
-    pub fn client_figure(&self, client: &Client, figure: Rect, room: Rect) -> Element {
-        let (theme, words) = (&self.theme, self.words);
-        let text = self.client_name(client, room.width());
-        let place = Rect::around(figure.center_x(), room.center_y(), theme.width(&text), 0);
-        let name = room.with_x_of(place.clamp_x(room));
-        let kind = if client.id == TERMINAL { Ring::You } else { Ring::Client(client.id) };
-        let word = if client.id == TERMINAL { words.ring.you } else { words.ring.client };
-        let person = Text::glyph(Glyph::Person, figure.width(), word);
-        let mut element =
-            Element::new(kind.shared(), figure.union(name), Shape::None, Style::Clear);
-        element = theme.write(element, &person.tone(Tone::Hue), figure, Anchor::Middle);
-        element = theme.write(element, &text, name, Anchor::Middle);
-        element
-            .hue(client_hue(client))
-            .classes("client")
-            .aliases([Peer::Client(client.id).to_string()])
-    }
-
     /// Returns the bubble of a request, which has the answer once that has arrived.
     pub fn request_bubble(&self, request: &Request, width: i32) -> Element {
         let (theme, id) = (&self.theme, ElementKind::Request(request.began).shared());
@@ -187,7 +221,7 @@ impl Painter<'_> {
             (Answer::Found { .. }, Some((key, value))) => self.value_wordings(key, value).collect(),
             (Answer::Failed { error, .. }, _) if let Some(reason) = answer.reason() => {
                 let is_compacted = *error == ClientError::Rpc(RpcError::Compacted);
-                let short = is_compacted.then(|| Text::words(self.words.store.compacted[1]));
+                let short = is_compacted.then(|| Text::words(self.words.store.compacted));
                 [Text::literal(&reason)].into_iter().chain(short).chain([word.clone()]).collect()
             }
             _ => vec![word.clone()],
@@ -201,13 +235,5 @@ impl Painter<'_> {
         }
         let text = theme.fit(wordings.into_iter().map(Text::bold), width).tone(Tone::Hue);
         self.with_state(self.pill(id, text, Style::Outlined), request)
-    }
-}
-
-pub fn client_hue(client: &Client) -> Hue {
-    match client {
-        Client { is_paused: true, .. } => Hue::Grey,
-        Client { id: TERMINAL, .. } => Hue::You,
-        Client { .. } => Hue::Ink,
     }
 }

@@ -1,183 +1,230 @@
-//! An entry is a tile in the colour of its term. It's dotted in memory, dashed on disk, and filled once
-//! its member knows of its commit. Yours has a blue outline.
+//! An entry is a tile in the colour of its term. It's pale in memory, dashed on disk, and filled once
+//! its member knows of its commit. Then yours has a blue outline.
 
-use super::{Painter, whole_or_cut};
+use super::{Painter, detail_id};
 use crate::{
     read::{
-        entry::label::{self, Label, Purpose},
-        log::{Entry, Safety},
+        entry::label::{Label, Purpose},
+        log::{Entry, Safety, dropped::Dropped},
     },
-    scene::{Element, Em, Glyph, Hue, Id, Rect, Shape, Style, Text, Tone},
+    scene::{
+        Anchor, CubicBezier, Element, ElementKind, Em, Glyph, Hue, Id, Layer, Point, Rect, Ring,
+        Scene, Shape, Style, Text, Tone,
+    },
 };
-
-const COLOURS: &str = "red orange yellow gold lime green teal cyan blue purple violet pink brown \
-    grey gray black white";
+use engine::base::MachineId;
+use std::ops::Add;
 
 const MAX_GLYPH: Em = Em(2.4);
+/// No entry is wider, however long its value.
+const MAX_WIDTH: Em = Em(6.4);
+/// From this width on, an entry has room for both its term and its value.
+const TERM_AND_VALUE_WIDTH: Em = Em(3.4);
+const LARGE_TERM_SIZE: Em = Em(1.6);
 
-/// Returns the style of an entry.
-pub fn style_of(safety: Safety) -> Style {
-    match safety {
-        Safety::Committed | Safety::Cut => Style::Tinted,
-        Safety::Stored => Style::Dashed,
-        Safety::NotOnDisk => Style::Dotted,
-    }
+#[derive(Clone, Copy)]
+pub struct EntryTile<'a> {
+    pub entry: &'a Entry,
+    pub safety: Safety,
+    pub face: Face,
+    /// Its member is down, so it's grey.
+    pub is_down: bool,
 }
 
-impl Painter<'_> {
-    /// Returns an entry. It names its key if its frame is high enough.
-    pub fn entry(&self, id: Id, entry: &Entry, safety: Safety, frame: Rect) -> Element {
-        let lines = self.entry_lines(entry, self.holds_two_lines(frame), frame.width());
-        self.entry_with(id, entry, safety, lines, frame)
+/// What a tile says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Face {
+    Value,
+    KeyAndValue,
+    /// Its term, and its value if that fits too.
+    Term,
+    /// The same in bold, or else its term in large type.
+    LargeTerm,
+}
+
+impl<'a> EntryTile<'a> {
+    pub fn new(entry: &'a Entry, safety: Safety, face: Face) -> EntryTile<'a> {
+        EntryTile { entry, safety, face, is_down: false }
     }
 
-    /// Returns an entry with these lines. A glyph gets as large as the frame allows.
-    pub fn entry_with(
-        &self,
-        id: Id,
-        entry: &Entry,
-        safety: Safety,
-        lines: Vec<Text>,
-        frame: Rect,
-    ) -> Element {
-        let theme = &self.theme;
-        let is_void = safety == Safety::Committed && (entry.is_refused || entry.changed_nothing);
-        let style = if is_void { Style::Wash } else { style_of(safety) };
-        let hue = if entry.is_followed { Hue::Yours(entry.term) } else { Hue::Term(entry.term) };
+    /// Returns the width that a tile of this height needs. It's at least square.
+    pub fn width(&self, painter: &Painter, height: i32) -> i32 {
+        let theme = &painter.theme;
+        let most = theme.px(MAX_WIDTH);
+        let lines = self.lines(painter, Rect::from_size(most - theme.padding, height));
+        let words = lines.iter().filter(|line| !line.is_pictorial());
+        words.map(|line| theme.width(line) + theme.padding).fold(height, i32::max)
+    }
 
+    pub fn element(&self, painter: &Painter, id: Id, frame: Rect) -> Element {
+        let (theme, lines) = (&painter.theme, self.lines(painter, frame));
+        if self.face == Face::LargeTerm && lines == [Text::literal(self.entry.term).bold()] {
+            let large =
+                theme.with_type_size(theme.px(LARGE_TERM_SIZE).min(frame.height() - theme.padding));
+            if large.width(&lines[0]) + theme.gap <= frame.width() {
+                return self.with_lines(&painter.with_theme(large), id, lines, frame);
+            }
+        }
+        self.with_lines(painter, id, lines, frame)
+    }
+
+    /// Returns the tile with other lines than its own. A glyph gets as large as the frame allows.
+    pub fn with_lines(&self, painter: &Painter, id: Id, lines: Vec<Text>, frame: Rect) -> Element {
+        let (theme, EntryTile { entry, safety, is_down, .. }) = (&painter.theme, *self);
         let side = (frame.width().min(frame.height()) * 4 / 5).min(theme.px(MAX_GLYPH));
         let lines = Vec::from_iter(lines.into_iter().map(|line| line.with_glyph_size(side)));
-        let radius = (frame.height() / 5).max(theme.radius);
-        let tile = theme.tile(id, &lines, style, frame).shape(Shape::Box(radius)).hue(hue);
-        let term = self.words.inside.term(entry.term);
-        tile.classes("entry").aliases(entry.label.aliases()).aliases([term])
+
+        let is_committed = matches!(safety, Safety::Committed | Safety::Cut);
+        let style = match is_committed {
+            true if entry.is_refused || entry.changed_nothing => Style::Wash,
+            true => Style::Tinted,
+            false => Style::Dashed,
+        };
+        let hue = match is_down {
+            true => Hue::Grey,
+            // blue dashes would hide the term
+            false if entry.is_followed && is_committed => Hue::Yours(entry.term),
+            false => Hue::Term(entry.term),
+        };
+
+        let tile = theme.tile(id, &lines, style, frame).shape(outline(painter, frame)).hue(hue);
+        let tile =
+            tile.aliases(entry.label.aliases()).aliases([painter.words.inside.term(entry.term)]);
+        Element {
+            hint: painter.words.rows.safety(safety).into(),
+            ..tile.classes(classes(safety, is_down))
+        }
     }
 
-    /// Returns what an entry does, and perhaps above that what it's about.
-    pub fn entry_lines(&self, entry: &Entry, names_key: bool, width: i32) -> Vec<Text> {
-        let (theme, text, label) = (&self.theme, &self.words.rows, &entry.label);
-        let width = width - theme.gap;
-        let term = self.words.inside.term(entry.term);
-        let [above, mut below] = if label.purpose == Purpose::NewLeader {
-            let names = [term.clone(), self.words.rows.term_short(entry.term)].map(Text::words);
-            let word = if names_key { text.begins } else { &term };
-            [theme.fit(names, width), Text::glyph(Glyph::Crown, theme.glyph, word).tone(Tone::Hue)]
-        } else if entry.changed_nothing && names_key {
-            let note = theme.fit([text.no_change, "–"].map(Text::words), width);
-            [self.label_word(label, width), note]
-        } else if names_key {
-            self.label_lines(label, width)
+    /// Returns what the entry does, and perhaps above that what it's about.
+    pub fn lines(&self, painter: &Painter, frame: Rect) -> Vec<Text> {
+        let (theme, text, Entry { label, term, .. }) =
+            (&painter.theme, &painter.words.rows, self.entry);
+        let (width, is_high) = (frame.width() - theme.gap, painter.holds_two_lines(frame));
+        let bold = |line: Text| theme.fit([line.clone().bold(), line], width);
+        let action = bold(match label.purpose {
+            Purpose::NewLeader => {
+                Text::glyph(Glyph::Crown, theme.line_height, painter.words.inside.term(*term))
+                    .tone(Tone::Hue)
+            }
+            // its value never reached the store
+            _ if self.entry.is_refused => theme.fit([text.refused, "×"].map(Text::words), width),
+            Purpose::Put | Purpose::Request | Purpose::Setup => painter.label_word(label, width),
+        });
+
+        let names_key = self.face == Face::KeyAndValue && label.key.is_some();
+        match self.face {
+            Face::Term | Face::LargeTerm => self.term_lines(painter, action, frame),
+            _ if label.purpose == Purpose::NewLeader => vec![action],
+            _ if is_high && self.entry.changed_nothing => {
+                vec![
+                    painter.label_word(label, width),
+                    theme.fit([text.no_change, "–"].map(Text::words), width),
+                ]
+            }
+            _ if is_high && (names_key || label.key.is_none()) => {
+                let [above, below] = painter.label_lines(label, width);
+                match label.key {
+                    Some(_) => vec![above.tone(Tone::Muted), action],
+                    None => vec![above, below],
+                }
+            }
+            _ if names_key && !self.entry.is_refused => {
+                vec![theme.fit(painter.label_wordings(label), width)]
+            }
+            Face::Value | Face::KeyAndValue => vec![action],
+        }
+    }
+
+    fn term_lines(&self, painter: &Painter, action: Text, frame: Rect) -> Vec<Text> {
+        let (theme, term) = (&painter.theme, self.entry.term);
+        let emphasize = |text: Text| if self.face == Face::LargeTerm { text.bold() } else { text };
+        let (number, width) = (emphasize(Text::literal(term)), frame.width() - theme.gap);
+
+        let is_wide = frame.width() >= theme.px(TERM_AND_VALUE_WIDTH);
+        if is_wide && frame.height() >= theme.tile_height {
+            let name = emphasize(Text::words(painter.words.inside.term(term)));
+            return vec![theme.fit([name, number], width), action];
+        }
+        let value = if is_wide && self.entry.label.value.is_some() {
+            painter.label_word(&self.entry.label, width - theme.width(&number) - theme.gap)
         } else {
-            [Text::default(), self.label_word(label, width)]
+            Text::default()
         };
-
-        // its value never reached the store
-        if entry.is_refused {
-            below = theme.fit([text.refused, "×"].map(Text::words), width);
-        }
-        if names_key { vec![above, below] } else { vec![below] }
-    }
-
-    /// The same, with what the entry does in bold if that fits.
-    pub fn tile_lines(&self, entry: &Entry, names_key: bool, width: i32) -> Vec<Text> {
-        let (theme, mut lines) = (&self.theme, self.entry_lines(entry, names_key, width));
-        if let Some(last) = lines.last_mut() {
-            *last = theme.fit([last.clone().bold(), last.clone()], width.max(theme.width(last)));
-        }
-        lines
-    }
-
-    pub fn holds_two_lines(&self, frame: Rect) -> bool {
-        frame.height() >= 2 * self.theme.line_height
-    }
-
-    /// Returns what a request is about, above what it does.
-    pub fn label_lines(&self, label: &Label, width: i32) -> [Text; 2] {
-        let theme = &self.theme;
-        let Some(key) = &label.key else {
-            let detail = label.bottom.as_deref().unwrap_or_default().replace('…', " … ");
-            let detail = whole_or_cut(&detail);
-            return [
-                theme.fit(whole_or_short(&label.top), width),
-                theme.fit(detail.map(Text::bold), width),
-            ];
-        };
-
-        let actions = self.actions(label).map(Text::bold);
-        let keys =
-            self.names.key(key).iter().map(|key| Text::literal(key.clone() + label.range_mark()));
-        [theme.fit(keys, width), theme.fit(actions, width)]
-    }
-
-    /// Returns the wordings of a put's value, a delete's cross, or any other request's verb.
-    fn actions(&self, label: &Label) -> impl Iterator<Item = Text> {
-        let wordings: Vec<Text> = match label.key.as_ref().zip(label.value.as_ref()) {
-            Some((key, value)) => {
-                // red on a green entry would mislead, so such a word is quoted
-                let colour =
-                    COLOURS.split(' ').find(|it| it.as_bytes().eq_ignore_ascii_case(value));
-                let quoted = colour.map(|_| Text::literal(format!("\"{}\"", label::value(value))));
-                quoted.into_iter().chain(self.value_wordings(key, value)).collect()
-            }
-            None if verb(label) == "del" => {
-                vec![Text::glyph(Glyph::Cross, self.theme.glyph, "del")]
-            }
-            None if label.changes_members() => {
-                let line = label.line();
-                let lines = [Text::literal(&line), Text::literal(shortened(&line))];
-                lines.into_iter().chain(whole_or_short(&label.top)).collect()
-            }
-            None => whole_or_cut(verb(label)).collect(),
-        };
-        wordings.into_iter()
-    }
-
-    /// Returns the wordings of a request that travels: `pet = cat` or `del pet`, and shorter ones.
-    pub fn label_wordings(&self, label: &Label) -> Vec<Text> {
-        let Some(key) = &label.key else {
-            let line = label.line();
-            return [line.clone(), shortened(&line), shortened(&label.top)]
-                .map(Text::literal)
-                .into();
-        };
-
-        // a key that no card shows has no short name
-        let whole_key = label::key(key);
-        let name = self.names.key(key).first().unwrap_or(&whole_key);
-        if let Some(face) = label.value.as_ref().and_then(|value| self.face(value)) {
-            return vec![Text::literal(name) + face.clone(), face];
-        }
-        let wordings = match &label.value {
-            Some(value) => {
-                let whole_value = label::value(value);
-                let value = self.names.value(key, value).first().unwrap_or(&whole_value);
-                vec![format!("{name} = {value}"), value.clone()]
-            }
-            None => vec![format!("{} {name}{}", verb(label), label.range_mark())],
-        };
-        wordings.into_iter().chain([verb(label).into()]).map(Text::literal).collect()
-    }
-
-    /// Returns what a request does, in one word or sign.
-    pub fn label_word(&self, label: &Label, width: i32) -> Text {
-        self.theme.fit(self.actions(label), width)
+        vec![theme.fit([number + value, Text::literal(term)], frame.width())]
     }
 }
 
-/// Cut to "add …", a learner's addition would pass for a voter's.
-fn shortened(text: &str) -> String {
-    text.replace(label::ADD_LEARNER, "learner")
+pub(super) fn outline(painter: &Painter, frame: Rect) -> Shape {
+    Shape::Box((frame.height() / 5).max(painter.theme.gap))
 }
 
-fn whole_or_short(text: &str) -> Vec<Text> {
-    [Text::literal(text)].into_iter().chain(whole_or_cut(&shortened(text))).collect()
+pub(super) fn classes(safety: Safety, is_down: bool) -> &'static str {
+    match safety {
+        _ if is_down => "entry faded",
+        Safety::NotOnDisk => "entry unsaved",
+        Safety::Committed | Safety::Stored | Safety::Cut => "entry",
+    }
 }
 
-pub(super) fn verb(label: &Label) -> &str {
-    match label.purpose {
-        Purpose::Put if label.value.is_some() => "put",
-        // a tombstone is a row without a value
-        Purpose::Put => "del",
-        Purpose::Request | Purpose::NewLeader | Purpose::Setup => &label.top,
+/// Returns the empty place of entries that a member lacks, with the first wording that fits.
+pub fn missing_entry(painter: &Painter, id: Id, wordings: Vec<Text>, frame: Rect) -> Element {
+    let text = painter.theme.fit(wordings, frame.width() - painter.theme.gap);
+    painter.theme.tile(id, &[text], Style::Missing, frame).shape(outline(painter, frame))
+}
+
+/// Adds a tile in red, with a line through it. `nth` tells it from the member's other ones.
+pub(super) fn add_struck(scene: &mut Scene, tile: Element, nth: usize) {
+    let Rect { left, top, right, bottom } = tile.rect;
+    let line = CubicBezier::straight(Point { x: left, y: bottom }, Point { x: right, y: top });
+    let id = Id { kind: detail_id(Layer::Badges, "strike", nth), ..tile.id };
+    scene.add(Element::curve(id, line, Style::Line).hue(Hue::Alarm));
+    scene.add(Element { style: Style::Outlined, hue: Hue::Alarm, ..tile });
+}
+
+/// The entries that a member has dropped: one tile that is struck out, and its word.
+pub struct DroppedEntries<'a> {
+    pub member: MachineId,
+    pub dropped: &'a Dropped,
+    /// So many are named, and the others counted.
+    pub named: usize,
+}
+
+impl DroppedEntries<'_> {
+    pub fn size(&self, painter: &Painter, height: i32) -> Rect {
+        let ([signs, name], theme) = (self.texts(painter), &painter.theme);
+        let tile = (theme.width(&signs) + theme.padding).max(height);
+        Rect::from_size(tile + theme.gap + theme.width(&name), height)
+    }
+
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, mut frame: Rect) {
+        let ([signs, name], theme) = (self.texts(painter), &painter.theme);
+        let id = ElementKind::Second(Box::new(ElementKind::PendingCaption)).of(self.member);
+        scene.add(theme.label(id, &name, frame, Anchor::End));
+
+        frame.take_right(theme.width(&name) + theme.gap);
+        let tile = theme.tile(Ring::Dropped.of(self.member), &[signs], Style::Outlined, frame);
+        let aliases = self.labels().iter().flat_map(Label::aliases).chain(["dropped".into()]);
+        add_struck(scene, tile.aliases(aliases), 0);
+    }
+
+    fn labels(&self) -> &[Label] {
+        &self.dropped.labels[..self.named.min(self.dropped.labels.len())]
+    }
+
+    fn texts(&self, painter: &Painter) -> [Text; 2] {
+        let (theme, text) = (&painter.theme, &painter.words.rows);
+        let sign = |label: &Label| match label.purpose {
+            Purpose::NewLeader => Text::glyph(Glyph::Crown, theme.glyph, text.begins),
+            Purpose::Put | Purpose::Request | Purpose::Setup => {
+                painter.label_word(label, theme.px(MAX_WIDTH)).bold()
+            }
+        };
+        let others = self.dropped.count - self.labels().len();
+        let more = if others > 0 { Text::literal(format!("+{others}")) } else { Text::default() };
+        [
+            self.labels().iter().map(sign).fold(Text::default(), Text::add),
+            (Text::words(text.dropped) + more).tone(Tone::Alarm),
+        ]
     }
 }

@@ -1,40 +1,118 @@
-//! A lease. Only the leader counts its time, so only there does it have a number.
+//! A lease is a bar that runs down. Only the leader counts its time, so anywhere else it's only its TTL.
 
 use super::Painter;
 use crate::{
-    handles::CLOCK,
-    read::inside::leases::Lease,
-    scene::{Anchor, Beat, Element, Id, Rect, Shape, Style, Text, Tone},
+    read::{entry::label, inside::leases::Lease},
+    scene::{
+        Anchor, Beat, Element, Em, Gauge, HandleId, Hue, Id, Inner, Rect, Scene, Shape, StorePart,
+        Style, Text, Tone,
+    },
 };
+use engine::base::{Bytes, MachineId};
 
-impl Painter<'_> {
-    /// Returns a clock with the time that's left, and takes its room from the start of a frame.
-    pub fn lease_clock(&self, id: Id, lease: &Lease, tone: Tone, frame: &mut Rect) -> Element {
-        let theme = &self.theme;
-        let face = frame.take_left(theme.chip_height);
-        let clock = Element::new(id, face, Shape::Sign(CLOCK), Style::Outlined).beat(Beat::Store);
+/// A bar is red once a lease has no more than this part of its TTL left.
+const LOW_PERCENT: u64 = 20;
+const MAX_BAR_WIDTH: Em = Em(7.0);
+const MIN_BAR_WIDTH: Em = Em(1.7);
 
-        let seconds = lease.seconds_left().map(|left| Text::words(self.words.inside.seconds(left)));
-        let seconds = theme.fit(seconds, frame.width()).tone(tone);
-        theme.write(clock, &seconds, frame.take_left(theme.width(&seconds)), Anchor::Start)
+/// A bar that is filled to `part` of `whole`.
+pub struct Bar {
+    /// Those of the whole bar and of its filled part.
+    pub ids: [Id; 2],
+    pub part: u64,
+    pub whole: u64,
+    pub hue: Hue,
+}
+
+impl Bar {
+    pub fn of_gauge(member: MachineId, gauge: Gauge, part: u64, whole: u64) -> Bar {
+        let ids = [Inner::Track(gauge).of(member), Inner::Level(gauge).of(member)];
+        Bar { ids, part, whole, hue: Hue::Grey }
     }
 
-    /// Returns the wordings of a lease's time on a card.
-    pub fn lease_time(&self, lease: &Lease) -> Vec<Text> {
-        let text = &self.words.inside;
-        match lease.seconds_left() {
-            Some(0) => vec![Text::words(text.expired).tone(Tone::Alarm)],
-            // a new leader adds an election timeout
-            Some(left) if left > lease.ttl => {
-                vec![
-                    Text::words(text.extended(lease.ttl, left - lease.ttl)),
-                    Text::words(text.seconds(left)),
-                ]
-            }
-            Some(left) => {
-                vec![Text::words(text.left_of(left, lease.ttl)), Text::words(text.seconds(left))]
-            }
-            None => vec![Text::note(text.ttl(lease.ttl))],
+    /// Draws it halfway down a frame.
+    pub fn draw(self, painter: &Painter, scene: &mut Scene, frame: Rect) {
+        let Bar { ids: [track, filling], part, whole, hue } = self;
+        if frame.width() < painter.theme.px(MIN_BAR_WIDTH) {
+            return;
         }
+        let height = if hue == Hue::Grey { painter.theme.gauge_height } else { painter.theme.dot };
+        let mut bar = frame.with_height(height);
+        scene.add(Element::new(track, bar, Shape::Round, Style::Band).beat(Beat::Store));
+        let filled = f64::from(bar.width()) * part.min(whole) as f64 / whole.max(1) as f64;
+        let level = bar.take_left(filled.ceil() as i32);
+        scene.add(
+            Element::new(filling, level, Shape::Round, Style::Solid).hue(hue).beat(Beat::Store),
+        );
+    }
+}
+
+pub struct LeaseGauge<'a> {
+    pub member: MachineId,
+    pub lease: &'a Lease,
+    /// The key that hangs on it, if it's drawn at one.
+    pub key: Option<&'a Bytes>,
+    /// The leader whose count it shows, if that's another member.
+    pub timekeeper: Option<MachineId>,
+}
+
+impl LeaseGauge<'_> {
+    /// Returns the wordings of its time, the best first.
+    pub fn wordings(&self, painter: &Painter) -> Vec<Text> {
+        let (words, ttl) = (painter.words, self.lease.ttl);
+        let Some(left) = self.lease.seconds_left() else {
+            return vec![Text::words(words.inside.ttl(ttl))];
+        };
+        let long = match self.timekeeper {
+            _ if left == 0 => words.inside.expired.into(),
+            Some(leader) => words.store.lease_left(left, leader),
+            // a new leader adds an election timeout
+            None if left > ttl => words.inside.extended(ttl, left - ttl),
+            None => words.store.lease_short(left),
+        };
+        let tone = if left == 0 { Tone::Alarm } else { Tone::Ink };
+        [long, words.store.lease_short(left), words.inside.seconds(left)]
+            .map(|it| Text::words(it).tone(tone))
+            .into()
+    }
+
+    /// Draws the bar from the start of a line, and its time after that.
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, mut line: Rect) {
+        let (theme, &LeaseGauge { member, lease, key, .. }) = (&painter.theme, self);
+        let id = match key {
+            Some(key) => HandleId::Clock(lease.id, key.clone()).of(member),
+            None => Inner::Lease(lease.id).of(member),
+        };
+        let name = [label::lease(lease.id), painter.words.store.lease.into()];
+        let Some(left) = lease.left else {
+            let text = theme.fit(
+                self.wordings(painter).into_iter().chain([Text::literal("TTL")]),
+                line.width() - theme.padding,
+            );
+            let pill = theme.chip(id, text, Style::Band, line, Anchor::Start).shape(Shape::Round);
+            return scene.add(Element {
+                hint: painter.words.store.lease_untimed.into(),
+                ..pill.aliases(name)
+            });
+        };
+
+        let text =
+            theme.fit(self.wordings(painter), line.width() - theme.px(MIN_BAR_WIDTH) - theme.gap);
+        let width = (line.width() - theme.width(&text) - theme.gap).min(theme.px(MAX_BAR_WIDTH));
+        let ids = match key {
+            Some(key) => [StorePart::Track(key.clone()), StorePart::Level(key.clone())]
+                .map(|it| it.of(member)),
+            None => [Inner::Track(Gauge::Lease(lease.id)), Inner::Level(Gauge::Lease(lease.id))]
+                .map(|it| it.of(member)),
+        };
+        let whole = lease.ttl.unsigned_abs().saturating_mul(1_000_000);
+        let hue = if left.us() <= whole / 100 * LOW_PERCENT { Hue::Alarm } else { Hue::Ink };
+        Bar { ids, part: left.us(), whole, hue }.draw(painter, scene, line.take_left(width));
+
+        line.take_left(theme.gap);
+        let rect =
+            line.align(theme.width(&text), line.height().min(theme.button_height), Anchor::Start);
+        let time = theme.tile(id, &[text], Style::Clear, rect).aliases(name);
+        scene.add(Element { hint: painter.words.handles.lease.into(), ..time });
     }
 }

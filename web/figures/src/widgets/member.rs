@@ -1,11 +1,11 @@
-//! A member: a circle in the colour of its term. The leader's is filled and has a crown.
+//! A member: a circle in the colour of its term. The leader's is filled and has a crown, and a candidate's is dashed.
 
-use super::Painter;
+use super::{Painter, detail_id};
 use crate::{
-    read::{Row, Rows, entry::label},
+    read::{Row, entry::label},
     scene::{
-        Beat, Control, Element, ElementKind, Font, Hue, Point, Rect, Ring, Scene, Shape, Style,
-        Text, Tone,
+        Beat, Control, Element, ElementKind, Font, Hue, Id, Layer, Point, Rect, Ring, Scene, Shape,
+        Style, TYPE_SIZE, Text, Tone,
     },
     text::Words,
 };
@@ -14,23 +14,224 @@ use engine::base::MachineId;
 
 /// From this diameter on, a follower has a strong outline.
 const BOLD_DIAMETER: i32 = 44;
+/// A smaller circle would vanish below a badge.
+const MIN_BADGED_DIAMETER: i32 = 26;
 const OVERDUE_TICKS: u64 = 3;
 /// The corners of a learner's square.
 const LEARNER_WIDTH_PER_RADIUS: i32 = 8;
 const LEARNER_MIN_RADIUS: i32 = 6;
+/// A mark's path has a fixed size, and so has the disc below it.
+pub const MARK_SIZE: i32 = 20;
 
-impl Painter<'_> {
-    /// Draws a member's circle with its election timer.
-    pub fn member(&self, scene: &mut Scene, row: &Row, circle: Rect) {
-        let theme = if circle.height() >= self.theme.tile_height {
-            self.theme.enlarged()
-        } else {
-            self.theme
-        };
-        scene.add(Element { type_size: theme.type_size, ..self.member_button(row, circle) });
-        scene.elements.extend(timer(&row.member, circle.expand(self.theme.stroke), Style::Line));
+#[derive(Clone)]
+pub struct Member<'a> {
+    pub view: &'a MemberView,
+    /// With a name, it's the button that opens its menu.
+    pub name: Option<String>,
+    /// False for a single machine, which leads no one.
+    pub has_crown: bool,
+    pub timer: Timer,
+    /// What there's no card or link to show.
+    pub marks: Vec<Mark>,
+}
+
+/// When a member shows what's left of its election timer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Timer {
+    Never,
+    /// A heartbeat resets it at every tick, so it only shows once a few are missing.
+    Overdue,
+    Always,
+}
+
+impl<'a> Member<'a> {
+    pub fn new(view: &'a MemberView) -> Member<'a> {
+        Member { view, name: None, has_crown: true, timer: Timer::Overdue, marks: Vec::new() }
     }
 
+    /// Returns a member as the button that opens its menu.
+    pub fn button(words: Words, row: &'a Row) -> Member<'a> {
+        let mut name = spoken(words, row);
+        if let Some(tally) = &row.tally {
+            name = words.rows.with_tally(
+                &name,
+                words.rows.topic(tally.topic),
+                &words.rows.outcome(tally),
+            );
+        }
+        Member { name: Some(name), ..Member::new(&row.member) }
+    }
+
+    /// Returns a circle with the ground around it, on which its timer runs.
+    pub fn rim(circle: Rect) -> Rect {
+        circle.expand((circle.width() / 8).min(8))
+    }
+
+    /// Returns the place of its crown, if it has one.
+    pub fn crown(&self, circle: Rect) -> Option<Rect> {
+        let (width, height) = (circle.width() * 21 / 40, circle.width() * 17 / 40);
+        let is_crowned = self.has_crown && self.view.role == Role::Leader && !self.view.paused;
+        is_crowned
+            .then(|| Rect::around(circle.center_x(), circle.top - height * 2 / 5, width, height))
+    }
+
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, circle: Rect) {
+        let (view, bounds) = (self.view, Rect::from_size(scene.width, scene.height));
+        let mut body = self.body(circle);
+        let rim = Member::rim(circle);
+        scene.add(
+            Element::new(Ring::Rim.of(view.id), rim, body.shape.clone(), Style::Paper)
+                .hue(body.hue),
+        );
+        if let Some(name) = &self.name {
+            let states =
+                [state_word(painter.words, view)].into_iter().chain(view.alarm.map(|it| it.name()));
+            let revision = view.revision.map(|revision| format!("revision {revision}"));
+            body = body
+                .aliases(states.map(String::from).chain(revision))
+                .control(Control::Button(name.clone()));
+        }
+        scene.add(body.changes(Beat::Win));
+
+        // a learner never campaigns
+        if let Some((elapsed, whole)) = view.timer
+            && !view.learner
+            && (self.timer == Timer::Always
+                || self.timer == Timer::Overdue && elapsed >= OVERDUE_TICKS)
+        {
+            let left = Shape::Arc { part: whole.saturating_sub(elapsed), whole };
+            let style = if circle.width() >= BOLD_DIAMETER { Style::Heavy } else { Style::Line };
+            let rect = circle.expand((rim.width() - circle.width()) * 3 / 8);
+            let timer =
+                Element::new(ElementKind::Timer.of(view.id), rect, left, style).classes("timer");
+            scene.add(timer);
+        }
+        if let Some(rect) = self.crown(circle) {
+            let crown = Element::new(
+                ElementKind::Crown.of(view.id),
+                rect.clamp(bounds),
+                Shape::Crown,
+                Style::Solid,
+            );
+            scene.add(crown.hue(Hue::Term(view.term)).beat(Beat::Win));
+        }
+        if circle.width() >= MIN_BADGED_DIAMETER {
+            self.badges(scene, circle);
+        }
+    }
+
+    /// Returns its circle with its name, and nothing around that. A learner is square.
+    pub fn body(&self, rect: Rect) -> Element {
+        let view = self.view;
+        let style = match view.role {
+            _ if view.standing == Standing::Awaited => Style::Hollow,
+            Role::Leader if !view.paused => Style::Solid,
+            Role::PreCandidate | Role::Candidate => Style::Dashed,
+            Role::Follower | Role::Leader | Role::Crashed if rect.width() >= BOLD_DIAMETER => {
+                Style::Bold
+            }
+            Role::Follower | Role::Leader | Role::Crashed => Style::Outlined,
+        };
+        let shape = if view.learner {
+            Shape::Box((rect.width() / LEARNER_WIDTH_PER_RADIUS).max(LEARNER_MIN_RADIUS))
+        } else {
+            Shape::Round
+        };
+
+        let is_out = view.role == Role::Crashed || view.standing == Standing::Removed;
+        let tone = if style == Style::Solid {
+            Tone::Inverse
+        } else if is_out {
+            Tone::Muted
+        } else {
+            Tone::Ink
+        };
+        let learner = if view.learner { " learner" } else { "" };
+        let body = Element::new(ElementKind::Member.of(view.id), rect, shape, style)
+            .hue(if is_out { Hue::Grey } else { Hue::Term(view.term) })
+            .caption(0, &view.id.to_string(), Font::BoldLiteral, tone)
+            .classes(&format!("member {}{learner}", keyword(view)));
+        Element { type_size: (rect.width() * 7 / 20).max(TYPE_SIZE), ..body }
+    }
+
+    /// Pins a crash's cross or the bars of a pause to its upper right, and its marks to the other corners.
+    fn badges(&self, scene: &mut Scene, circle: Rect) {
+        let (view, bounds) = (self.view, Rect::from_size(scene.width, scene.height));
+        // on a small circle, they move out to leave its name free
+        let Rect { left, top, right, bottom } = circle.expand(MARK_SIZE / 3 - circle.width() / 5);
+        let corner = |x, y| Rect::square(Point { x, y }, MARK_SIZE).clamp(bounds);
+
+        if view.is_down() {
+            let cross =
+                Element::new(Ring::Down.of(view.id), corner(right, top), Shape::Lost, Style::Solid);
+            scene.add(cross.hue(Hue::Alarm).classes("badge"));
+        } else if view.paused {
+            Mark::Paused.draw(scene, Some(view.id), 0, corner(right, top).center());
+        }
+        for (mark, (x, y)) in self.marks.iter().zip([(left, top), (right, bottom)]) {
+            mark.draw(scene, Some(view.id), 0, corner(x, y).center());
+        }
+    }
+}
+
+/// A small sign on a disc.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Mark {
+    CutOff,
+    SlowDisk,
+    Paused,
+}
+
+impl Mark {
+    pub const ALL: [Mark; 3] = [Mark::CutOff, Mark::SlowDisk, Mark::Paused];
+
+    /// Returns the marks of a member that has no card and no links.
+    pub fn of(row: &Row, is_cut_off: bool) -> Vec<Mark> {
+        let all = [(Mark::CutOff, is_cut_off), (Mark::SlowDisk, row.has_slow_disk)];
+        all.into_iter()
+            .filter(|(_, has)| *has && !row.member.is_down())
+            .map(|(mark, _)| mark)
+            .collect()
+    }
+
+    pub fn name(self, words: Words) -> Text {
+        let name = match self {
+            Mark::CutOff => words.ring.cut_off,
+            Mark::SlowDisk => words.rows.slow_disk,
+            Mark::Paused => words.stage.paused,
+        };
+        Text::words(name).bold().tone(Tone::Alarm)
+    }
+
+    /// Draws it at a member, at the client with this `number`, or in a legend.
+    pub fn draw(self, scene: &mut Scene, member: Option<MachineId>, number: usize, center: Point) {
+        let (path, disc, line, hue) = match self {
+            Mark::CutOff => (
+                "M-2 -2a2.2 2.2 0 1 0 -.1 .1L6 4M-2 2a2.2 2.2 0 1 1 -.1 -.1L6 -4",
+                Style::Tinted,
+                Style::Thin,
+                Hue::Alarm,
+            ),
+            Mark::SlowDisk => ("M-4 -5h8l-8 10h8Z", Style::Tinted, Style::Thin, Hue::Alarm),
+            Mark::Paused => ("M-2.5 -4v8M2.5 -4v8", Style::Solid, Style::Inverse, Hue::Ink),
+        };
+        for (name, shape, style) in
+            [("disc", Shape::Round, disc), ("mark", Shape::Sign(path), line)]
+        {
+            let id = Id {
+                member,
+                kind: detail_id(Layer::Badges, name, number * Mark::ALL.len() + self as usize),
+            };
+            scene.add(
+                Element::new(id, Rect::square(center, MARK_SIZE), shape, style)
+                    .hue(hue)
+                    .classes(name),
+            );
+        }
+    }
+}
+
+impl Painter<'_> {
     /// Returns the shadow of a member's card, and the card.
     pub fn raised_card(&self, member: MachineId, rect: Rect) -> [Element; 2] {
         let theme = &self.theme;
@@ -54,133 +255,6 @@ impl Painter<'_> {
         ];
         all.into_iter().flatten()
     }
-
-    /// Returns a member's [`body`] as the button that opens its menu.
-    pub fn member_button(&self, row: &Row, circle: Rect) -> Element {
-        let (view, text) = (&row.member, &self.words.rows);
-        let mut name = spoken(self.words, row);
-        if let Some(tally) = &row.tally {
-            name = text.with_tally(&name, text.topic(tally.topic), &text.outcome(tally));
-        }
-
-        let states =
-            [state_word(self.words, view)].into_iter().chain(view.alarm.map(|it| it.name()));
-        let revision = view.revision.map(|revision| format!("revision {revision}"));
-        body(view, circle)
-            .aliases(states.map(String::from).chain(revision))
-            .control(Control::Button(name))
-            .changes(Beat::Win)
-    }
-
-    /// Pins a crash's cross to a circle, or the crown above it. If `frame` is low, the crown is beside it.
-    pub fn crown_or_cross(
-        &self,
-        scene: &mut Scene,
-        rows: &Rows,
-        view: &MemberView,
-        circle: Rect,
-        frame: Rect,
-    ) {
-        let theme = &self.theme;
-        let hue = Hue::Term(view.term);
-        if view.role == Role::Leader && !view.paused && rows.has_roles() {
-            let around = circle.expand(theme.padding);
-            let is_above = circle.top - frame.top >= theme.line_height;
-            let center = if is_above {
-                around.center_top()
-            } else {
-                Point { x: circle.right + theme.stroke, y: circle.top + theme.gap }
-            };
-            let crown = Element::new(
-                ElementKind::Crown.of(view.id),
-                Rect::around(
-                    center.x,
-                    center.y,
-                    theme.line_height + theme.stroke,
-                    theme.line_height,
-                ),
-                Shape::Crown,
-                Style::Solid,
-            );
-            scene.add(crown.hue(hue).beat(Beat::Win));
-        }
-
-        if view.role == Role::Crashed && circle.height() >= theme.tile_height {
-            let center = Point { x: circle.right - theme.gap, y: circle.top + theme.gap };
-            let rect = Rect::square(center, theme.line_height);
-            scene.add(
-                Element::new(Ring::Down.of(view.id), rect, Shape::Lost, Style::Outlined)
-                    .hue(Hue::Alarm),
-            );
-        }
-    }
-
-    /// The same, and the term.
-    pub fn member_badges(
-        &self,
-        scene: &mut Scene,
-        rows: &Rows,
-        view: &MemberView,
-        circle: Rect,
-        frame: Rect,
-    ) {
-        self.crown_or_cross(scene, rows, view, circle, frame);
-        let (theme, hue) = (&self.theme, Hue::Term(view.term));
-        if view.role != Role::Crashed && !rows.omitted.terms {
-            let right = circle.left + theme.stroke;
-            let term =
-                theme.fit([Text::literal(view.term), Text::literal("…")], right - frame.left);
-            let width =
-                (theme.width(&term) + theme.gap).max(theme.line_height).min(right - frame.left);
-            let y = (circle.top + theme.gap).max(frame.top + theme.line_height / 2);
-            let rect = Rect::between(right - width, right, y, theme.line_height);
-            scene.add(
-                theme
-                    .tile(ElementKind::Term.of(view.id), &[term], Style::Tinted, rect)
-                    .shape(Shape::Round)
-                    .hue(hue),
-            );
-        }
-    }
-}
-
-/// Returns what's left of a member's election timer. A heartbeat resets it at every tick, so it
-/// only shows once a few are missing.
-pub fn timer(view: &MemberView, rect: Rect, style: Style) -> Option<Element> {
-    let (elapsed, _) = view.timer?;
-    if elapsed >= OVERDUE_TICKS { any_timer(view, rect, style) } else { None }
-}
-
-/// Returns what's left of a member's election timer, even if it's full.
-pub fn any_timer(view: &MemberView, rect: Rect, style: Style) -> Option<Element> {
-    let (elapsed, whole) = view.timer?;
-    let left = Shape::Arc { part: whole.saturating_sub(elapsed), whole };
-    Some(Element::new(ElementKind::Timer.of(view.id), rect, left, style).classes("timer"))
-}
-
-/// Returns a member's circle with its name. A learner is square.
-pub fn body(view: &MemberView, rect: Rect) -> Element {
-    let style = match view.role {
-        _ if view.standing == Standing::Awaited => Style::Dotted,
-        _ if view.paused => Style::Dashed,
-        Role::Leader => Style::Solid,
-        Role::Follower if rect.width() >= BOLD_DIAMETER => Style::Bold,
-        Role::Follower => Style::Outlined,
-        Role::PreCandidate | Role::Candidate => Style::Dotted,
-        Role::Crashed => Style::Dashed,
-    };
-    let shape = if view.learner {
-        Shape::Box((rect.width() / LEARNER_WIDTH_PER_RADIUS).max(LEARNER_MIN_RADIUS))
-    } else {
-        Shape::Round
-    };
-    let is_out = view.role == Role::Crashed || view.standing == Standing::Removed;
-    let tone = if style == Style::Solid { Tone::Inverse } else { Tone::Ink };
-    let learner = if view.learner { " learner" } else { "" };
-    Element::new(ElementKind::Member.of(view.id), rect, shape, style)
-        .hue(if is_out { Hue::Grey } else { Hue::Term(view.term) })
-        .caption(0, &view.id.to_string(), Font::BoldLiteral, tone)
-        .classes(&format!("member {}{learner}", keyword(view)))
 }
 
 /// The state of a member in a word or two: its standing if that's unusual, else its role.

@@ -1,49 +1,56 @@
-//! What looks the same wherever it is: an entry, a member, a generation, a store, a request, a
-//! tally, a watcher and a lease. Each is drawn by one function of [`Painter`], into a rectangle
-//! that it's given.
+//! One drawing of each thing. A widget takes its data, its own options and a rectangle, and knows nothing of the view around it.
+//!
+//! | sign | its one meaning |
+//! | --- | --- |
+//! | green, amber, violet | a term |
+//! | blue | yours |
+//! | red | lost, stale or refused |
+//! | dashed | not decided yet: an entry that isn't committed, or a candidate |
+//! | pale | not on the disk yet |
+//! | grey | down, or no longer needed |
+//! | an empty dotted outline | gone |
+//! | a folded corner | a file |
+//!
+//! [`FreeSpace`] places every label, [`Message`] routes every message, and `scene/columns.rs` folds every axis.
 
 mod axis;
 mod client;
-
+mod disk;
 mod entry;
-mod gauge;
-mod generation;
-
+mod flag;
+mod free_space;
+mod key_line;
 mod lease;
 mod log;
-mod marks;
 pub mod member;
+pub mod message;
 mod narration;
 mod request;
-mod revision_handle;
-pub mod sign;
+pub mod sample;
 pub mod store;
 mod tally;
-pub mod watcher;
+mod wording;
 
 use crate::{
-    read::{
-        Blank,
-        entry::short_names::{ShortNames, stumps},
-        network::Sheet,
-    },
-    scene::{ElementKind, Glyph, Hue, Layer, Point, PointF, Polyline, Text, Theme},
+    read::entry::short_names::ShortNames,
+    scene::{ElementKind, Hue, Layer, Point, PointF, Polyline, Rect, Theme},
     text::Words,
 };
-use account::answer::{Answer, ReadResult};
-pub use client::{ClientFrames, Portrait, client_hue, tall_client};
-use engine::{
-    base::Bytes,
-    sim::{ClientId, Peer},
-};
-pub use entry::style_of;
-pub use generation::{KeyLine, Values, origin_of_revision};
-
-pub use log::{FOLD_WIDTH, INTERNAL_WIDTH};
-pub use marks::{MARK_SIZE, Mark};
+pub use axis::Numbers;
+pub use client::{Bubble, ClientFigure, ClientFrames};
+pub use disk::{DatabaseRow, File, FileState};
+pub use entry::{DroppedEntries, EntryTile, Face, missing_entry};
+pub use flag::{Flag, last_segment};
+pub use free_space::FreeSpace;
+pub use key_line::{KeyLine, Marks, Wall, origin_of_revision};
+pub use lease::{Bar, LeaseGauge};
+pub use log::{Faces, Log};
+pub use member::Member;
+pub use message::Message;
 pub use tally::TallyBox;
+pub use wording::{answer_or_face, whole_or_cut};
 
-/// What every drawing needs.
+/// What every widget needs.
 #[derive(Clone, Copy)]
 pub struct Painter<'a> {
     pub theme: Theme,
@@ -51,73 +58,19 @@ pub struct Painter<'a> {
     pub names: &'a ShortNames,
 }
 
-impl Painter<'_> {
-    /// Returns the wordings of a key, the best first.
-    pub fn key_wordings(&self, key: &Bytes) -> impl Iterator<Item = Text> {
-        self.names.key(key).iter().map(Text::literal)
+impl<'a> Painter<'a> {
+    pub fn with_theme(&self, theme: Theme) -> Painter<'a> {
+        Painter { theme, ..*self }
     }
 
-    /// The same for a value. A pet is its face.
-    pub fn value_wordings(&self, key: &Bytes, value: &Bytes) -> impl Iterator<Item = Text> {
-        self.face(value).into_iter().chain(self.names.value(key, value).iter().map(Text::literal))
+    pub fn holds_two_lines(&self, frame: Rect) -> bool {
+        frame.height() >= 2 * self.theme.line_height
     }
 
-    pub fn face(&self, value: &[u8]) -> Option<Text> {
-        Text::face(value).map(|face| face.with_glyph_size(self.theme.glyph))
+    /// Returns the frame of a box in a column, which leaves a gap to the next one.
+    pub fn in_column(&self, column: Rect) -> Rect {
+        column.shrink_x(self.theme.gap / 2)
     }
-
-    /// Returns an answer in a word or two, or as the face that it has found.
-    pub fn answer(&self, answer: &Answer) -> Text {
-        answer_or_face(self.words, answer).with_glyph_size(self.theme.glyph)
-    }
-
-    /// Returns a client's figure with its name.
-    pub fn client(&self, client: ClientId) -> Text {
-        let side = self.theme.line_height + self.theme.stroke;
-        Text::glyph(Glyph::Person, side, self.words.ring.client)
-            + Text::literal(self.name_or_id(client)).bold()
-    }
-
-    /// Returns what the lesson calls a client, or else its ID.
-    pub fn name_or_id(&self, client: ClientId) -> String {
-        self.names.client(client).map_or_else(|| Peer::Client(client).to_string(), String::from)
-    }
-
-    /// Returns the wordings of what one side of the network can do.
-    pub fn verdicts(&self, sheet: &Sheet) -> impl Iterator<Item = Text> {
-        let text = &self.words.rows;
-        let cluster = sheet.cluster.map(|number| text.cluster(number));
-        let side = sheet.verdict.map(|it| text.sides[usize::from(it.is_majority)]);
-        let verdict =
-            sheet.verdict.zip(side).map(|(it, side)| text.verdict(it.running, it.voters, side));
-        let both = cluster
-            .as_ref()
-            .zip(verdict.as_ref())
-            .map(|(cluster, verdict)| format!("{cluster} · {verdict}"));
-        [both, cluster, verdict, side.map(String::from)].into_iter().flatten().map(Text::words)
-    }
-
-    /// Says why there's no log or no store.
-    pub fn why_blank(&self, blank: Blank) -> &'static str {
-        match blank {
-            Blank::NoFile => self.words.rows.no_file,
-            Blank::Unread => self.words.rows.unread,
-        }
-    }
-}
-
-pub fn answer_or_face(words: Words, answer: &Answer) -> Text {
-    if let Answer::Found { result: ReadResult::Value(value), .. } = answer
-        && let Some(face) = Text::face(value)
-    {
-        return face;
-    }
-    Text::literal(words.rows.answer(answer))
-}
-
-/// Returns the wordings of a name that has no short form.
-pub fn whole_or_cut(name: &str) -> impl Iterator<Item = Text> {
-    [name.to_string()].into_iter().chain(stumps(name)).map(Text::literal)
 }
 
 /// Returns the path of the jagged line between two sides of the network.

@@ -29,15 +29,10 @@ impl Painter<'_> {
                 Text::literal("watch"),
             ],
             Intent::Events(labels) => {
-                let all = labels.iter().map(word).reduce(|earlier, next| {
-                    if next.is_pictorial() {
-                        earlier + next
-                    } else {
-                        earlier + Text::literal("·") + next
-                    }
-                });
+                let all =
+                    (labels.len() > 1).then(|| self.events(labels, self.theme.px(EVENT_WIDTH)));
                 let last = labels.last().into_iter().flat_map(|label| self.label_wordings(label));
-                let wordings = if labels.len() > 1 { all } else { None }.into_iter().chain(last);
+                let wordings = all.into_iter().chain(last);
                 let named = |it: Text| {
                     if it.is_pictorial() { it } else { Text::words(words.ring.event) + it }
                 };
@@ -66,6 +61,15 @@ impl Painter<'_> {
             }
             Intent::Phrase(phrase) => vec![Text::words(words.ring.phrase(*phrase))],
         }
+    }
+
+    /// Returns events in a row. A dot parts those that are words.
+    pub(super) fn events(&self, events: &[Label], width: i32) -> Text {
+        let signs = events.iter().map(|event| self.label_word(event, width));
+        let join = |earlier, next: Text| {
+            if next.is_pictorial() { earlier + next } else { earlier + Text::literal("·") + next }
+        };
+        signs.reduce(join).unwrap_or_default()
     }
 
     /// Returns a remark that has yet to be placed.

@@ -1,16 +1,12 @@
 //! A request at its member: what it asks, and what it waits for or was answered.
 
-use super::{Painter, entry::verb, whole_or_cut};
+use super::{Painter, whole_or_cut, wording::verb};
 use crate::{
     read::{
-        Rows,
-        request::{Flag, Progress, Request, Trip, Wait},
+        request::{Flag, Progress, Request, Wait},
         script::Script,
     },
-    scene::{
-        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Flight, Hue, MotionPath, Origin,
-        Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
-    },
+    scene::{Anchor, Beat, Control, Element, ElementKind, Hue, Rect, Shape, Style, Text, Tone},
 };
 use account::answer::Answer;
 use engine::lab::{
@@ -172,62 +168,6 @@ impl Painter<'_> {
                 return None;
             }
         })
-    }
-
-    /// Adds a request that comes from its client at `start`, and the answer that goes back there.
-    pub fn deliver(
-        &self,
-        scene: &mut Scene,
-        rows: &Rows,
-        request: &Request,
-        card: Element,
-        start: Point,
-    ) {
-        // it sets out beside the client's card, and not on top of it
-        let start = Point { x: start.x + card.rect.width() / 2, ..start };
-        let route = CubicBezier::via_x(start, start.x.max(0), card.rect.center());
-        let flight = |route, trip: &Trip| Flight {
-            way: MotionPath::CubicBezier(route),
-            sent: trip.sent,
-            due: trip.due,
-        };
-        let dot = |trip: &Trip| {
-            let rect = Rect::square(start, self.theme.line_height);
-            Element::new(
-                ElementKind::Message(trip.packet).shared(),
-                rect,
-                Shape::Round,
-                Style::Solid,
-            )
-            .hue(card.hue)
-        };
-        match &request.progress {
-            Progress::Sent(trip) => scene.add(card.flying(flight(route, trip), rows.now)),
-            Progress::Waiting(_) => scene.add(card.origin(Origin::Along(route))),
-            Progress::Returning(trip, _) if rows.holds_back(trip.sent) => scene.add(card),
-            Progress::Returning(trip, answer) if rows.narration.is_slow => {
-                let text = self.theme.fit([self.answer(answer)], card.rect.width());
-                let pill = self.pill(
-                    Ring::Packet(trip.packet).shared(),
-                    text.tone(Tone::Hue),
-                    Style::Solid,
-                );
-                let half = pill.rect.width() / 2;
-                let way = CubicBezier::straight(
-                    Point { x: card.rect.left - half, y: card.rect.center_y() },
-                    Point { x: half, ..start },
-                );
-                scene.add(pill.hue(card.hue).flying(flight(way, trip), rows.now));
-                scene.add(card);
-            }
-            Progress::Returning(trip, _) if rows.script.is_none() => {
-                scene.add(
-                    dot(trip).flying(flight(route.reversed(), trip), rows.now).beat(Beat::Answer),
-                );
-                scene.add(card);
-            }
-            Progress::Returning(..) | Progress::Ended(_) => scene.add(card),
-        }
     }
 
     /// Returns the flag of a read index, at the end of a frame. It's hollow until a majority has

@@ -5,7 +5,7 @@
 //! (n3)(n1)( )  needs 1 more
 //! ```
 
-use super::{Painter, entry::verb};
+use super::{Painter, wording::verb};
 use crate::{
     read::request::Request,
     scene::{

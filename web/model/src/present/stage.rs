@@ -10,7 +10,7 @@ use crate::{
     },
     text::Words,
 };
-use account::{Account, cluster::frame::Frame};
+use account::{Account, cluster::frame::Frame, survey::recent_acts};
 use engine::lab::{
     lesson::{Figure, PicturePart, View},
     script::Clause,
@@ -20,6 +20,9 @@ use figures::{
     options::{Choice, HandleOptions, HandleVisibility, Opened, Options, Section, Selection},
     scene::{Point, Theme},
 };
+
+/// On a slide, a figure's type grows up to this size.
+const MAX_SLIDE_TYPE_SIZE: i32 = 16;
 
 pub fn account<'a>(state: &'a State, frame: &'a Frame) -> Account<'a> {
     Account { timeline: state.lab.timeline(), frame, playhead: Some(state.lab.playhead()) }
@@ -87,6 +90,20 @@ pub fn opened(state: &State) -> Option<Opened<'_>> {
     })
 }
 
+/// Returns true if a story or a lesson shows one moment at a time.
+pub fn is_guided(state: &State, figure: &Figure) -> bool {
+    let mode = state.mode();
+    mode.is_staged()
+        || mode.is_figure && state.ui.presenting
+        || mode.step.directs_picture && !Omitted::new(figure, None).is_empty()
+}
+
+/// Returns true if the stage is seen from the back of a room, or will be.
+pub fn is_slide(state: &State) -> bool {
+    let mode = state.mode();
+    mode.is_slide || mode.narrator == Narrator::Editor
+}
+
 /// Returns what the visitor has chosen for a picture in this room.
 pub fn options<'a>(
     words: Words,
@@ -96,9 +113,11 @@ pub fn options<'a>(
     room: Room,
 ) -> Options<'a> {
     let (State { lab, ui, .. }, mode) = (state, state.mode());
-    let UiOptions { choice, half, .. } = &ui.options;
+    let UiOptions { choice, half, unfolded, .. } = &ui.options;
     let (world, composer) = (lab.timeline().world(), &lab.composer);
-    let is_left_of_stage = |(x, _): &(i32, i32)| *x <= 0;
+    let prompt = room.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y });
+    let (is_guided, is_slide) = (is_guided(state, figure), is_slide(state));
+    let last_action = recent_acts(lab.timeline()).next().map(|act| act.moment);
 
     // a class shouldn't see the handles until the teacher points there
     let visibility = if mode.is_slide {
@@ -107,13 +126,18 @@ pub fn options<'a>(
         mode.handles
     };
     Options {
-        section: section(state, figure.view),
+        section: Section {
+            hides_fate: is_guided,
+            hides_routine: is_guided,
+            names_roles: is_guided,
+            ..section(state, figure.view)
+        },
         choice: Choice { key: choice.key.clone().or(composer.key.clone()), ..*choice },
         selection: ui.member_menu.map_or(lab.selection, Selection::Member),
         half: *half,
         opened: opened(state),
         followed: mode.followed(),
-        prompt: room.prompt.filter(is_left_of_stage).map(|(x, y)| Point { x, y }),
+        prompt,
         endpoint: state.endpoint(),
         pending: composer.verb.zip(composer.revision(world)),
         compaction: Preview::new(world, composer).filter(|it| !it.is_too_old()).map(|it| it.at),
@@ -123,11 +147,15 @@ pub fn options<'a>(
             chosen: ui.pointed.map(|pointed| pointed.subject),
             since: mode.scene_set_at,
         }),
-        is_guided: mode.is_staged()
-            || mode.is_figure && ui.presenting
-            || mode.step.directs_picture && !Omitted::new(figure, None).is_empty(),
-        is_figure: mode.is_figure,
-        is_slide: mode.is_slide || mode.narrator == Narrator::Editor,
+        // the next action is to be seen, so it closes the fold
+        unfolded: unfolded.filter(|(_, action)| *action == last_action).map(|(last, _)| last),
+        has_clients: prompt.is_none() && (mode.is_figure || is_slide),
+        omits_your_command: (prompt.is_some() || is_slide) && !is_guided,
+        max_type_size: if is_slide && mode.is_figure {
+            MAX_SLIDE_TYPE_SIZE
+        } else {
+            theme.type_size
+        },
         ..Options::new(words.pictures(), theme)
     }
 }
@@ -172,5 +200,6 @@ fn section(state: &State, view: View) -> Section<'_> {
         has_versions: choices.any(|choice| matches!(choice.clause, Clause::Version { .. })),
         client_names: &session.lesson.client_names,
         first_term: session.lesson.first_colored_term,
+        ..Section::default()
     }
 }

@@ -111,7 +111,7 @@ impl Component for Demo {
         let words = ctx.props().words;
         let picture = self.figure.as_ref().map(|Figure { lab, frame, disks }| {
             let options =
-                Options { is_miniature: true, ..Options::new(words.pictures(), measure::theme()) };
+                Options { is_bare: true, ..Options::new(words.pictures(), measure::theme()) };
             let scene = other_ring(
                 lab.timeline(),
                 frame,

@@ -1,15 +1,26 @@
 //! The dialog that explains every symbol of the picture.
 
-use crate::views::pictures::player::symbol;
+use super::player::illustration;
+use crate::browser::measure;
 use account::cluster::{
     frame::{MemberView, Role},
     message::Class,
 };
-use engine::etcd::raft::message::MessageType;
+use engine::{base::MachineId, etcd::raft::message::MessageType};
 use figures::{
-    handles::{self, CLOCK, PLUG, SCISSORS},
-    scene::{Element, ElementKind, Font, Hue, Point, Rect, Shape, Style, Tone},
-    widgets::{member::body, sign::sign},
+    handles::{self, PLUG, SCISSORS},
+    read::{
+        entry::label::{Label, Purpose},
+        inside::watchers::Group,
+        intent::Phrase,
+        log::{Entry, Safety},
+    },
+    scene::{Element, Hue, Point, Rect, Shape, Style, Text},
+    widgets::{
+        ClientFigure,
+        message::Cargo,
+        sample::{Sample, id},
+    },
 };
 use model::text::Words;
 use yew::prelude::*;
@@ -34,15 +45,17 @@ const MESSAGES: [(Class, Option<MessageType>); 16] = [
     (Class::Refusal, None),
 ];
 
+const FRAME: Rect = Rect { left: 0, top: 0, right: 84, bottom: 48 };
+
 /// The dialog's content.
 pub fn signs(words: Words) -> Html {
     let text = &words.signs;
     let messages = MESSAGES.iter().map(|(class, kind)| {
         let (paper, meaning) = text.message(*class);
-        let sign = sign(*class, false).element(ElementKind::Note.shared(), Rect::default());
+
         let name = kind.map(|kind| html! { <b translate="no">{ kind.to_string() }{ " " }</b> });
         html! {
-            <li>{ symbol(&[sign.hue(Hue::Grey)], 20) }<span>{ name }<em>{ paper }</em>{ ": " }{ meaning }</span></li>
+            <li><span>{ name }<em>{ paper }</em>{ ": " }{ meaning }</span></li>
         }
     });
     let beside = text.beside.iter().map(|(sign, means)| {
@@ -55,9 +68,9 @@ pub fn signs(words: Words) -> Html {
             <h3>{ text.around }</h3>
             <ul>{ for around(words) }</ul>
             <h3>{ text.store }</h3>
-            <ul>{ for store(words) }</ul>
+            <ul>{ for log(words) }{ for store(words) }</ul>
             <h3>{ text.messages }</h3>
-            <p>{ text.messages_more }</p>
+            <ul>{ for forms_of_messages(words) }</ul>
             <ul>{ for messages }</ul>
             <h3>{ text.written }</h3>
             <ul>{ for beside }</ul>
@@ -66,92 +79,95 @@ pub fn signs(words: Words) -> Html {
 }
 
 /// A small version of a drawing from the stage, and its meaning.
-fn item(elements: &[Element], means: &'static str) -> Html {
-    html! { <li>{ symbol(elements, 34) }<span>{ means }</span></li> }
+fn item(words: Words, means: &'static str, draw: impl FnOnce(&mut Sample)) -> Html {
+    let mut sample = Sample::new(words.pictures(), measure::theme(), FRAME.size());
+    draw(&mut sample);
+    html! { <li>{ illustration(&sample.finish()) }<span>{ means }</span></li> }
 }
 
-fn centred(width: i32, height: i32, shape: Shape, style: Style) -> Element {
-    Element::new(ElementKind::Note.shared(), Rect::around(0, 0, width, height), shape, style)
+fn middle() -> Rect {
+    Rect::square(FRAME.center(), 32)
 }
 
-fn entry(x: i32, term: u64, style: Style) -> Element {
-    Element::new(ElementKind::Note.shared(), Rect::around(x, 0, 10, 12), Shape::Box(3), style)
-        .hue(Hue::Term(term))
-        .classes("entry")
+fn shape(words: Words, means: &'static str, element: Element) -> Html {
+    item(words, means, |it| it.add(element))
 }
 
 fn members(words: Words) -> Vec<Html> {
     let text = &words.signs;
-    let member = |role, learner| {
-        let view = MemberView { role, learner, term: 2, ..MemberView::default() };
-        Element { captions: Vec::new(), ..body(&view, Rect::around(0, 0, 28, 28)) }
-    };
-    let crown = centred(18, 16, Shape::Crown, Style::Sheet);
-    vec![
-        item(&[member(Role::Leader, false), crown], text.leader),
-        item(&[member(Role::Follower, false)], text.follower),
-        item(&[member(Role::PreCandidate, false)], text.pre_candidate),
-        item(&[member(Role::Candidate, false)], text.candidate),
-        item(&[member(Role::Follower, true)], text.learner),
-        item(&[member(Role::Crashed, false)], text.crashed),
-        item(
-            &[
-                centred(26, 26, Shape::Round, Style::Track),
-                centred(26, 26, Shape::Arc { part: 2, whole: 3 }, Style::Heavy),
-            ],
-            text.timer,
-        ),
-        item(&[number("2", Shape::Round, Style::Tinted).hue(Hue::Term(2))], text.term_number),
-    ]
+    let follower =
+        MemberView { id: MachineId(1), role: Role::Follower, term: 2, ..MemberView::default() };
+    let with_role = |role| MemberView { role, ..follower.clone() };
+    let members = [
+        (with_role(Role::Leader), text.leader),
+        (follower.clone(), text.follower),
+        (with_role(Role::Candidate), text.candidate),
+        (MemberView { learner: true, ..follower.clone() }, text.learner),
+        (with_role(Role::Crashed), text.crashed),
+        (MemberView { timer: Some((4, 12)), ..follower.clone() }, text.timer),
+    ];
+    let clients =
+        [(ClientFigure::YOU, text.you), (ClientFigure { id: 2, is_paused: false }, text.client)];
+
+    let members = members.map(|(view, means)| item(words, means, |it| it.member(&view, middle())));
+    let clients =
+        clients.map(|(figure, means)| item(words, means, |it| it.client(figure, middle())));
+    members.into_iter().chain(clients).collect()
 }
 
 fn around(words: Words) -> Vec<Html> {
     let text = &words.signs;
-    let line = |path, style| centred(32, 16, Shape::Sign(path), style);
+    let line = |path, style| Element::new(id(), middle(), Shape::Sign(path), style);
+    let lost = Element::new(id(), middle().expand(-7), Shape::Lost, Style::Outlined);
     vec![
-        item(
-            &[
-                entry(-12, 2, Style::Tinted),
-                entry(0, 2, Style::Dashed),
-                entry(12, 2, Style::Dotted),
-            ],
-            text.log,
-        ),
-        item(&[entry(-8, 1, Style::Tinted), entry(8, 2, Style::Tinted)], text.term),
-        item(&[centred(18, 18, Shape::Lost, Style::Outlined).hue(Hue::Alarm)], text.lost),
-        item(&[line("M-16 8L16 -8", Style::Broken).hue(Hue::Alarm)], text.cut),
-        item(&[line("M-16 8L16 -8", Style::Broken)], text.held),
-        item(&[line(PLUG, Style::Solid).hue(Hue::You)], text.plug),
-        item(&[handle(SCISSORS)], text.scissors),
+        shape(words, text.lost, lost.hue(Hue::Alarm)),
+        shape(words, text.cut, line("M-16 8L16 -8", Style::Broken).hue(Hue::Alarm)),
+        shape(words, text.held, line("M-16 8L16 -8", Style::Broken)),
+        shape(words, text.plug, line(PLUG, Style::Solid).hue(Hue::You)),
+        shape(words, text.scissors, handles::sign(id(), FRAME.center(), 24, SCISSORS)),
+    ]
+}
+
+fn log(words: Words) -> Vec<Html> {
+    let text = &words.signs;
+    let entry = |means, safety| item(words, means, |it| it.entry(Some("dog"), 2, safety, middle()));
+    let term_start = Label { purpose: Purpose::NewLeader, ..Label::new("", "") };
+    let term_start = Entry { term: 3, ..Entry::unlogged(term_start) };
+    vec![
+        entry(text.committed, Safety::Committed),
+        entry(text.stored, Safety::Stored),
+        entry(text.in_memory, Safety::NotOnDisk),
+        item(words, text.missing, |it| it.missing(middle())),
+        item(words, text.term_start, |it| it.tile(&term_start, Safety::Committed, middle())),
     ]
 }
 
 fn store(words: Words) -> Vec<Html> {
-    let text = &words.signs;
+    let (text, band) = (&words.signs, FRAME.with_height(32));
+    let drum = Element::new(id(), FRAME.at_most(20, 24), Shape::Drum, Style::Band).classes("drum");
     vec![
-        item(&[number("13", Shape::Box(5), Style::Plain)], text.index),
-        item(&[number("4", Shape::Round, Style::Plain)], text.revision),
-        item(&[centred(18, 16, Shape::Crown, Style::Solid).hue(Hue::Term(3))], text.term_start),
-        item(&[centred(20, 24, Shape::Drum, Style::Band).classes("drum")], text.drum),
-        item(&[centred(10, 10, Shape::Round, Style::Solid)], text.put),
-        item(&[centred(10, 10, Shape::Cross, Style::Line)], text.delete),
-        item(
-            &[centred(
-                32,
-                16,
-                Shape::Capsule { is_start_open: false, is_end_open: true },
-                Style::Band,
-            )],
-            text.generation,
-        ),
-        item(&[handle(CLOCK).hue(Hue::Ink)], text.lease),
+        shape(words, text.drum, drum),
+        item(words, text.generation, |it| it.key(&[Some("cat"), Some("dog")], band, None)),
+        item(words, text.delete, |it| it.key(&[Some("cat"), None], band, None)),
+        item(words, text.watcher, |it| {
+            it.watcher(Group::Synced, FRAME.center_top(), band.translate(Point { x: 0, y: 8 }))
+        }),
+        item(words, text.lease, |it| it.lease(Some(6), band)),
     ]
 }
 
-fn number(digits: &str, shape: Shape, style: Style) -> Element {
-    centred(24, 24, shape, style).caption(0, digits, Font::Literal, Tone::Ink)
-}
-
-fn handle(path: &'static str) -> Element {
-    handles::sign(ElementKind::Note.shared(), Point { x: 0, y: 0 }, 24, path)
+fn forms_of_messages(words: Words) -> Vec<Html> {
+    let (text, heading) = (&words.signs, Point { x: 1, y: 0 });
+    let says = |phrase, is_answer| Some(Cargo { text: Text::words(phrase), is_answer, heading });
+    let message =
+        |means, cargo| item(words, means, |it| it.message(cargo, Hue::Term(2), FRAME.center()));
+    vec![
+        item(words, text.carries, |it| {
+            let cargo = Cargo { text: it.face("dog"), is_answer: false, heading };
+            it.message(Some(cargo), Hue::You, FRAME.center());
+        }),
+        message(text.asks, says("?", false)),
+        message(text.answers, says(words.ring.phrase(Phrase::Yes), true)),
+        message(text.routine, None),
+    ]
 }

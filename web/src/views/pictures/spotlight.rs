@@ -44,20 +44,6 @@ pub fn add(words: Words, scene: &mut Scene, highlight: &Highlight, world: &World
     lit.order_by_key(|element| &element.id);
     lit.dedup();
 
-    // if the whole column of a conflict is lit, one outline says that better than one for each entry
-    if let Some(column) = scene.find(&ElementKind::Conflict.shared())
-        && highlight.proven.is_none()
-    {
-        let is_within = |it: &Element| {
-            matches!(it.id.kind, ElementKind::Entry { .. })
-                && column.rect.contains(it.rect.center())
-        };
-        if scene.elements.iter().filter(|it| is_within(it)).all(|entry| lit.contains(&entry)) {
-            lit.retain(|element| !is_within(element));
-            lit.push(column);
-        }
-    }
-
     let glows: Vec<Element> =
         lit.into_iter().enumerate().map(|(at, it)| glow(scene, at, it)).collect();
     scene.elements.extend(glows.into_iter().chain(notes));
@@ -93,8 +79,6 @@ pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World
 fn glow(scene: &Scene, at: usize, element: &Element) -> Element {
     let shape = if let Shape::Box(radius) | Shape::File(radius) = element.shape {
         Shape::Box(radius + 2)
-    } else if element.shape == Shape::Hatch {
-        Shape::Box(2)
     } else {
         Shape::Round
     };
@@ -105,9 +89,6 @@ fn glow(scene: &Scene, at: usize, element: &Element) -> Element {
         (None, Layer::Losses)
     };
     let id = Id { member, kind: ElementKind::Detail { layer, name: "glow".into(), nth: at } };
-    if element.id.kind == ElementKind::Conflict {
-        return Element::new(id, element.rect, shape, Style::Glow).hue(Hue::Alarm);
-    }
     // on the ring, a circle has a rim, and blue would clash with its term
     if let Some(rim) = member.and_then(|member| scene.find(&Ring::Rim.of(member))) {
         return Element::new(id, rim.rect.expand(-2), rim.shape.clone(), Style::Glow)

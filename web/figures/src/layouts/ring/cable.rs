@@ -4,14 +4,15 @@
 use super::{
     Drawing,
     seating::{Outward, Seat},
-    space::FreeSpace,
+    space::Room,
 };
 use crate::{
     read::Row,
     scene::{
-        Element, ElementKind, Em, Glyph, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene,
-        Shape, Style, Text, Tone,
+        Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
+        Style,
     },
+    widgets::ClientFigure,
 };
 use engine::{
     base::{MachineId, stable_sort::Order},
@@ -25,12 +26,12 @@ const BEND_WIDTH: Em = Em(5.0);
 const MAX_CLEARANCE: Em = Em(2.0);
 /// The strip at the left of a whole ring in whose middle the cable runs, so that its messages have room.
 pub(super) const CABLE_STRIP: Em = Em(6.0);
-/// On a slide, it bends this far from you, so that a message covers neither you nor a card.
-const SLIDE_ELBOW: Em = Em(2.5);
+/// It bends this far from your figure, so that a message covers neither you nor a card.
+const ELBOW: Em = Em(2.5);
 
 impl Drawing<'_> {
     /// Draws the cable to the plug, and one to the member that has your request, if that's another.
-    pub(super) fn cables(&self, scene: &mut Scene, space: &mut FreeSpace) {
+    pub(super) fn cables(&self, scene: &mut Scene, space: &mut Room) {
         self.figure(scene);
         if self.origin().is_none() {
             return;
@@ -65,13 +66,10 @@ impl Drawing<'_> {
 
     /// Draws you as a figure, where the page has no card for you beside the stage.
     fn figure(&self, scene: &mut Scene) {
-        let Some(rect) = self.layout.you else { return };
-        let (theme, text) = (&self.theme, &self.painter.words.ring);
-        let figure = Text::glyph(Glyph::Person, rect.width() * 5 / 6, text.client).tone(Tone::Hue);
-        let name = Text::words(text.you).bold().tone(Tone::Hue);
-        let name = if self.layout.dock.is_some() { Text::default() } else { name };
-        let you = theme.tile(Ring::You.shared(), &[figure, name], Style::Clear, rect);
-        scene.add(you.hue(Hue::You));
+        let Some(mut frame) = self.layout.you else { return };
+        let name = self.layout.dock.is_none().then(|| frame.take_bottom(self.theme.line_height));
+        let figure = Rect::square(frame.center(), frame.width().min(frame.height()));
+        ClientFigure::YOU.draw(&self.painter, scene, figure, name);
     }
 
     /// Returns where your requests set out.
@@ -135,8 +133,8 @@ impl Drawing<'_> {
         let is_cut = self.layout.sheets.len() > 1;
         let top = if is_cut { theme.button_height + theme.gap } else { 0 };
         let bottom = self.layout.stores.first().map_or(self.hints.stage.bottom, |it| it.top);
-        let elbow_x = if self.hints.is_slide && !is_cut {
-            prompt.x + theme.px(SLIDE_ELBOW)
+        let elbow_x = if self.layout.you.is_some() && !is_cut {
+            prompt.x + theme.px(ELBOW)
         } else if prompt.x >= 0 {
             prompt.x + theme.padding
         } else if is_cut || prompt.y >= bottom || !self.measures.is_wide {

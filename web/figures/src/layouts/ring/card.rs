@@ -23,11 +23,7 @@ impl Drawing<'_> {
         let reveal = self.rows.reveal.as_ref();
         let is_unread = reveal.is_some_and(|it| it.is_unread(seat.member, Facet::Log));
         if !is_unread && !self.rows.omitted.log {
-            if self.measures.is_triangle {
-                self.last_entries(scene, row, card);
-            } else {
-                self.log(scene, row, seat, card);
-            }
+            self.log(scene, row, seat, card);
         }
         if !self.rows.omitted.store {
             self.applied(scene, row, card);

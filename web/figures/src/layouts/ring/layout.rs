@@ -23,7 +23,7 @@ const WIDE_STAGE: Em = Em(41.0);
 /// From this width on, the store's type is larger.
 const LARGE_STAGE: Em = Em(62.0);
 const LARGE_TYPE_SIZE: i32 = 15;
-/// From this height on, the dock has two lines.
+/// From this height on, the dock has two lines, and the circles have their full size.
 const AMPLE_HEIGHT: Em = Em(30.0);
 const DOCK_HEIGHTS: [Em; 2] = [Em(3.2), Em(2.0)];
 /// From the top of the stage to the middle of the first circle, if there's room.
@@ -34,15 +34,15 @@ const NARROW_REACH_PERCENT: i32 = 33;
 const MAX_REACH: Em = Em(23.0);
 /// A store gives up a key before a member has less height than this.
 const MIN_PITCH: Em = Em(5.2);
-/// On a slide, the history has to be read from the back, so the members move closer.
-const MIN_SLIDE_PITCH: Em = Em(4.6);
+/// On a low stage, they move closer before that.
+const MIN_LOW_PITCH: Em = Em(4.6);
 /// With less, the store goes altogether.
 const CROWDED_PITCH: Em = Em(2.1);
 const MIN_RING_HEIGHT: Em = Em(9.0);
 const MAX_STORE_KEYS: usize = 3;
 const WIDE_RADIUS: Em = Em(1.95);
 /// Beside this circle, an entry is just high enough to name its key.
-const SLIDE_RADIUS: Em = Em(1.75);
+const LOW_RADIUS: Em = Em(1.75);
 const NARROW_RADIUS: Em = Em(1.4);
 const MIN_RADIUS: Em = Em(0.8);
 /// How much larger a circle is without its card.
@@ -61,8 +61,8 @@ const INDEXES: usize = 5;
 const STAGE_PER_GAP: i32 = 40;
 /// The strip at the left edge in which your figure stands.
 const FIGURE_WIDTH: Em = Em(4.0);
-/// On a slide, your cable is long enough for a class to see what travels on it.
-const SLIDE_CABLE_WIDTH: Em = Em(6.0);
+/// On a large stage, your cable is long enough to see what travels on it.
+const CABLE_WIDTH: Em = Em(6.0);
 
 /// What follows from the stage and the network, before the members are read.
 #[derive(Clone, Copy)]
@@ -70,22 +70,24 @@ pub struct Measures {
     pub capacity: Capacity,
     /// How many keys a store has room for. With none, there's no store.
     pub store_keys: usize,
-    /// It's the small ring of an article's figure.
+    /// It has up to three members, and no stores.
     pub is_triangle: bool,
     pub(super) store_size: StoreSize,
     pub(super) is_wide: bool,
+    pub(super) is_low: bool,
     dock_height: i32,
     reach: i32,
     radius: i32,
 }
 
 impl Measures {
-    pub fn new(hints: &LayoutHints, frame: &Frame, is_miniature: bool) -> Measures {
+    pub fn new(hints: &LayoutHints, frame: &Frame, is_bare: bool) -> Measures {
         let (theme, stage) = (&hints.theme, hints.stage);
         let is_wide = stage.width() >= theme.px(WIDE_STAGE);
         let [high, low] = DOCK_HEIGHTS.map(|it| theme.px(it));
-        let dock = if stage.height() >= theme.px(AMPLE_HEIGHT) { high } else { low };
-        let dock_height = if is_wide || is_miniature { 0 } else { dock };
+        let is_low = stage.height() < theme.px(AMPLE_HEIGHT);
+        let dock = if is_low { low } else { high };
+        let dock_height = if is_wide || is_bare { 0 } else { dock };
 
         let sides = &frame.sides.groups;
         let is_cut = sides.len() > 1;
@@ -106,11 +108,11 @@ impl Measures {
         let revisions = (width / pitch).clamp(MIN_REVISIONS, MAX_REVISIONS) as usize;
         let reach_percent = if is_wide { WIDE_REACH_PERCENT } else { NARROW_REACH_PERCENT };
         let members = frame.members.iter().filter(|it| it.has_seat()).count();
-        let is_triangle = hints.is_figure
-            && !is_miniature
+        let is_triangle = hints.prompt.is_none()
+            && !is_bare
             && is_triangle(hints.omitted, hints.omitted.shown_members(members));
-        let radius = match (is_wide, hints.is_slide && !hints.is_figure) {
-            (true, true) => SLIDE_RADIUS,
+        let radius = match (is_wide, is_low) {
+            (true, true) => LOW_RADIUS,
             (true, false) => WIDE_RADIUS,
             (false, _) => NARROW_RADIUS,
         };
@@ -119,9 +121,10 @@ impl Measures {
         Measures {
             is_triangle,
             capacity: Capacity { indexes, revisions, fold_step: 1, has_one_key: true },
-            store_keys: if is_miniature || hints.omitted.store { 0 } else { store_keys },
+            store_keys: if is_bare || hints.omitted.store { 0 } else { store_keys },
             store_size,
             is_wide,
+            is_low,
             dock_height,
             reach: (stage.width() * reach_percent / 100).min(theme.px(MAX_REACH)),
             radius: theme.px(radius),
@@ -137,9 +140,10 @@ fn store_plan(hints: &LayoutHints, height: i32, members: i32) -> (StoreSize, usi
     let leaves = |size: StoreSize, keys| height - size.height(keys) - theme.margin;
     let ring = |pitch| (members * theme.px(pitch)).max(theme.px(MIN_RING_HEIGHT));
 
-    let pitch = if hints.is_slide { MIN_SLIDE_PITCH } else { MIN_PITCH };
+    let pitch =
+        if hints.stage.height() < theme.px(AMPLE_HEIGHT) { MIN_LOW_PITCH } else { MIN_PITCH };
     let most_keys = |size| (2..=MAX_STORE_KEYS).rfind(|keys| leaves(size, *keys) >= ring(pitch));
-    if (hints.is_slide || hints.stage.width() >= theme.px(LARGE_STAGE))
+    if hints.stage.width() >= theme.px(LARGE_STAGE)
         && let Some(keys) = most_keys(roomy)
     {
         return (roomy, keys);
@@ -194,17 +198,19 @@ impl Layout {
         let has_you = has_cards && hints.omitted.shows_client(TERMINAL);
         let you = (has_you && hints.prompt.is_none()).then(|| match &mut dock {
             Some(dock) => dock.take_left(theme.button_height + theme.gap),
-            None if hints.is_slide => {
+            None => {
                 let mut strip = stage.take_left(theme.px(FIGURE_WIDTH));
                 strip
                     .take_bottom(theme.request_height + 2 * theme.margin)
-                    .with_height(theme.request_height)
+                    .with_height(theme.request_height + theme.padding)
             }
-            None => stage.take_left(theme.px(FIGURE_WIDTH)).with_height(theme.request_height),
         });
 
-        if you.is_some() && hints.is_slide && rows.network.sheets.len() < 2 {
-            stage.take_left(theme.px(SLIDE_CABLE_WIDTH));
+        if you.is_some()
+            && hints.stage.width() >= theme.px(LARGE_STAGE)
+            && rows.network.sheets.len() < 2
+        {
+            stage.take_left(theme.px(CABLE_WIDTH));
         }
 
         let mut sheets = seating::sheets(rows, stage, theme);

@@ -1,6 +1,6 @@
 //! The links that are in use or faulty, and the crosses where messages were lost.
 
-use super::{Drawing, seating::Seat, space::FreeSpace};
+use super::{Drawing, seating::Seat, space::Room};
 use crate::{
     options::Selection,
     scene::{
@@ -59,7 +59,7 @@ impl Drawing<'_> {
             let Some((one, other)) = self.ends(link.a, link.b) else { continue };
             let path = self.line(one, other).path();
             let is_cut = link.cut_ab || link.cut_ba;
-            let is_drawn = one.sheet == other.sheet || self.options.is_miniature;
+            let is_drawn = one.sheet == other.sheet || self.options.is_bare;
 
             let (classes, hue) = if is_cut { ("link cut", Hue::Alarm) } else { ("link", Hue::Ink) };
             let control = if is_drawn { self.link_control(link) } else { Control::Pointer };
@@ -213,7 +213,7 @@ impl Drawing<'_> {
             || link.cut_ba
             || is_quiet_side
             || self.measures.is_triangle
-            || self.options.is_miniature
+            || self.options.is_bare
             || self.packets_on(link).next().is_some()
         {
             Some((Style::Link, Hue::Grey))
@@ -245,7 +245,7 @@ impl Drawing<'_> {
     }
 
     /// Draws a cross where each message was lost, with its way there. Your request's come first.
-    pub(super) fn losses(&self, scene: &mut Scene, space: &FreeSpace) {
+    pub(super) fn losses(&self, scene: &mut Scene, space: &Room) {
         let all = &self.rows.network.lost;
         let has_followed = all.iter().any(|lost| lost.is_followed && !lost.is_lost_at_receiver);
         for lost in all {

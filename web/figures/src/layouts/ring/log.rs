@@ -4,25 +4,23 @@ use super::{
     Drawing,
     layout::CardFrame,
     seating::{Outward, Seat, SheetFrame},
-    space::FreeSpace,
+    space::Room,
 };
 use crate::{
     read::{
-        Row, Rows,
+        self, Row, Rows,
         entry::label::Purpose,
-        log::{Cell, Entry, Log, Safety},
+        log::{Cell, Entry, Safety},
     },
     scene::{
-        Anchor, Axis, Control, Element, ElementKind, Em, Hue, Id, Origin, Rect, Ring, Scale, Scene,
-        Style, Text, Theme, Tone, columns::Column,
+        Anchor, Axis, Control, ElementKind, Em, Hue, Id, Origin, Rect, Ring, Scale, Scene, Text,
+        Theme, Tone, columns::Column,
     },
-    widgets::Painter,
+    widgets::{DroppedEntries, EntryTile, Faces, Log, Painter},
 };
-use engine::base::{Index, SmallSet};
+use engine::base::Index;
 use std::ops::Range;
 
-/// No entry is wider, however long its value.
-const MAX_ENTRY_WIDTH: Em = Em(6.6);
 const FOLD_WIDTH: Em = Em(1.5);
 /// With more members, one of them says what holds for all.
 pub(super) const FEW_MEMBERS: usize = 5;
@@ -39,9 +37,7 @@ pub(super) struct LogColumns {
     /// The smallest entry.
     pub tile: Rect,
     sides: Vec<SideColumns>,
-    /// The picture has several keys, and an entry is high enough to name its own.
-    names_keys: bool,
-    is_crowd: bool,
+    faces: Faces,
 }
 
 /// The columns on one side of the network.
@@ -64,58 +60,56 @@ impl LogColumns {
     ) -> LogColumns {
         let members: usize = sheets.iter().map(|sheet| sheet.members.len()).sum();
         let is_high = tile.height() >= painter.theme.tile_height;
-        let theme = if is_high { painter.theme.heading() } else { painter.theme };
         let cells = || rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
         let logged = cells().flat_map(|cell| &cell.entry).flat_map(|entry| &entry.label.key);
         let mut keys = logged.chain(&rows.keys);
         let names_keys = is_high && keys.next().is_some_and(|first| keys.any(|it| it != first));
 
+        let (faces, theme) = match (names_keys, is_high) {
+            (true, _) => (Faces::Keys, painter.theme),
+            (false, true) => (Faces::Values, painter.theme.heading()),
+            (false, false) => (Faces::Values, painter.theme),
+        };
         let narrow = theme.px(FOLD_WIDTH) + theme.gap;
         // in a crowd, each card would repeat too much
         let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
         let room = room.min(tiles * (tile.width() + theme.gap) + narrow);
 
-        let (small, painter) = (painter.theme, Painter { theme, ..*painter });
-        let most = theme.px(MAX_ENTRY_WIDTH).min(room - theme.gap);
-        let width_of = |entry: &Entry| {
-            let names_key = names_keys && entry.label.key.is_some();
-            let lines = painter.entry_lines(entry, names_key, most - theme.padding);
-            let mut lines = lines.into_iter().rev();
-            let action = lines.next().map_or(0, |it| theme.width(&it.bold()) + theme.padding);
-            let key = lines.next().map_or(0, |it| small.width(&it) + theme.padding + theme.gap);
-            tile.width().max(action).max(key).min(most).max(theme.line_height) + theme.gap
-        };
+        let painter = painter.with_theme(theme);
 
         // your request has its room before it has its entry
         let coming = rows.request.as_ref().filter(|it| it.index.is_none() && it.flag.is_none());
         let coming = match coming {
-            Some(request) => width_of(&Entry::unlogged(request.label.clone())),
+            Some(request) => {
+                let entry = Entry::unlogged(request.label.clone());
+                EntryTile::new(&entry, Safety::Stored, faces.of(rows, &entry))
+                    .width(&painter, tile.height())
+                    + theme.gap
+            }
             // a member that starts announces itself with one of etcd's own entries
             None if rows.outlook.restarted.is_some() => narrow,
             None => tile.width() + theme.gap,
         };
-        let mut widths = vec![coming; rows.index_count.max(rows.indexes.len())];
-        for (width, column) in widths.iter_mut().zip(&rows.indexes) {
-            *width = if column.is_fold() { narrow } else { tile.width() };
+        let mut widths = Log::widths(&painter, rows, faces, tile.height());
+        widths[rows.indexes.len()..].fill(coming);
+        for width in &mut widths {
+            *width = if rows.omitted.log { 0 } else { room.min(*width) };
         }
-
-        let mut measured = SmallSet::default();
-        for cell in cells().filter(|cell| measured.insert((cell.piece.to, cell.term))) {
-            let Some(entry) = &cell.entry else { continue };
-            let width = &mut widths[cell.piece.column];
-            *width = width_of(entry).max(*width);
-        }
-
-        for (position, width) in widths.iter_mut().enumerate() {
-            if rows.omitted.log || rows.is_housekeeping(position) {
-                *width = 0;
-            }
-        }
-
         let (tile, room) =
             if rows.omitted.log { (Rect { right: tile.left, ..tile }, 0) } else { (tile, room) };
         let sides = sheets.iter().map(|it| on_sheet(rows, it, &widths, room)).collect();
-        LogColumns { theme, tile, sides, names_keys, is_crowd: members > FEW_MEMBERS }
+        LogColumns { theme, tile, sides, faces }
+    }
+
+    /// Returns columns of one width for the last `count` entries.
+    pub fn last(theme: Theme, rows: &Rows, tile: Rect, count: usize) -> LogColumns {
+        let is_entry = |at: &usize| !rows.indexes[*at].is_fold() && !rows.is_housekeeping(*at);
+        let mut widths = vec![0; rows.indexes.len()];
+        for at in (0..widths.len()).rev().filter(is_entry).take(count) {
+            widths[at] = tile.width() + theme.gap;
+        }
+        let sides = vec![SideColumns { widths, width: 0, spare: 0 }];
+        LogColumns { theme: theme.heading(), tile, sides, faces: Faces::Values }
     }
 
     /// Returns the width of a log on a sheet. An empty one has room for one entry.
@@ -166,96 +160,64 @@ fn shown_columns(rows: &Rows, columns: &[Column], widths: &[i32], room: i32) -> 
 }
 
 impl Drawing<'_> {
-    /// Returns the place of a cell on a card, if its column is shown.
-    fn entry_place(&self, card: &CardFrame, cell: &Cell) -> Option<Rect> {
+    /// Returns the edges of the columns on a card.
+    pub(super) fn edges(&self, card: &CardFrame) -> Vec<i32> {
         let SideColumns { widths, spare, .. } = &self.layout.columns.sides[card.sheet];
-        let edges = Scale::edges(card.log.left + spare, widths.iter().copied());
-        let scale =
-            Scale::new(&self.rows.indexes, widths.len().max(1), card.log).with_edges(&edges);
-        // a fold is too narrow to be divided, so it shows how safe its last entry is
-        let place = self.painter.in_column(scale.column(cell.piece.column, card.log));
-        (widths[cell.piece.column] > 0).then_some(place)
+        Scale::edges(card.log.left + spare, widths.iter().copied())
     }
 
     /// Returns the cells that a card has room for, with their places.
-    fn placed_cells<'a>(&self, card: &CardFrame, log: &'a Log) -> Vec<(&'a Cell, Rect)> {
-        let ends = log.cells.chunk_by(|one, next| one.piece.column == next.piece.column);
-        let ends = ends.filter_map(<[Cell]>::last);
-        ends.filter_map(|cell| Some((cell, self.entry_place(card, cell)?))).collect()
+    fn placed_cells<'a>(&self, card: &CardFrame, log: &'a read::log::Log) -> Vec<(&'a Cell, Rect)> {
+        let edges = self.edges(card);
+        let scale = Scale::new(&self.rows.indexes, 1, card.log).with_edges(&edges);
+        let columns = log.cells.chunk_by(|one, next| one.piece.column == next.piece.column);
+        let placed = columns
+            .filter_map(<[Cell]>::last)
+            .map(|cell| (cell, scale.column(cell.piece.column, card.log)));
+        placed.filter(|(_, rect)| rect.width() > 0).collect()
     }
 
     pub(super) fn log(&self, scene: &mut Scene, row: &Row, seat: &Seat, card: &CardFrame) {
-        let (columns, member) = (&self.layout.columns, row.member.id);
-        let log = match &row.log {
-            Ok(log) => log,
-            Err(blank) => {
-                let wordings = [Text::note(self.painter.why_blank(*blank)), Text::literal("–")];
-                return self.log_note(
-                    scene,
-                    ElementKind::Blank(Axis::Index).of(member),
-                    wordings,
-                    card.log,
-                );
-            }
-        };
+        let (LogColumns { theme, faces, .. }, edges) = (&self.layout.columns, self.edges(card));
+        let scale = Scale::new(&self.rows.indexes, 1, card.log).with_edges(&edges);
+        let first = scene.elements.len();
+        Log { rows: self.rows, row, scale, faces: *faces }.draw(
+            &self.painter.with_theme(*theme),
+            scene,
+            card.log,
+        );
 
-        let names_keys = columns.names_keys && (!columns.is_crowd || self.is_labelled(seat));
-        let reveal = self.rows.reveal.as_ref().filter(|it| it.is_about(member));
-        let struck = reveal.and_then(|it| it.struck());
-        let mut rest = card.log;
-        for (cell, rect) in self.placed_cells(card, log) {
-            rest.left = rect.right;
-            let mut element = match &cell.entry {
-                Some(entry) => {
-                    let names_key = names_keys && entry.label.key.is_some();
-                    let theme = if names_key { self.theme } else { columns.theme };
-                    let painter = Painter { theme, ..self.painter };
-                    let lines = painter.tile_lines(entry, names_key, rect.width());
-                    painter.cell_with(self.rows, row, (entry, cell.safety), lines, rect)
-                }
-                None => {
-                    let fold = self.painter.fold_with(row, cell, vec![ellipsis()], rect);
-                    // grey would suggest that a compaction has removed them
-                    let is_past = cell.safety == Safety::Committed;
-                    Element { style: if is_past { Style::Clear } else { fold.style }, ..fold }
-                }
-            };
+        let is_blank = scene.elements.len() == first;
+        for element in &mut scene.elements[first..] {
             // the rows open an index on a click. Here, the handles explain the entry
             element.control = Control::None;
             // its message has already crossed the ring, so it only has to get from the circle into the log
             if let Origin::Copy(_) = element.origin {
-                let start = Rect::around(seat.center.x, seat.center.y, rect.width(), rect.height());
-                element.origin =
-                    if element.hue.is_yours() { Origin::Within(start) } else { Origin::InPlace };
+                let start = Rect::around(
+                    seat.center.x,
+                    seat.center.y,
+                    element.rect.width(),
+                    element.rect.height(),
+                );
+                element.origin = Origin::Within(start);
             }
-            // blue dashes would hide the term, and in a crowd, the outlines would drown the rest
-            if let Hue::Yours(term) = element.hue
-                && (columns.is_crowd || cell.safety != Safety::Committed)
-            {
-                element.hue = Hue::Term(term);
-            }
-            if struck.is_some_and(|first| cell.piece.from >= first as i64) {
-                element.hue = Hue::Alarm;
-                scene.add(self.painter.strike(member, cell.piece.from as usize, rect));
-            }
-            scene.add(element);
         }
-
-        // one entry that is on its way is no news
-        if log.behind > 1 {
-            let wordings = [self.painter.words.rows.behind(log.behind), format!("−{}", log.behind)];
-            let wordings = wordings.map(|it| Text::words(it).tone(Tone::Alarm));
-            self.log_note(scene, ElementKind::Missing.of(member), wordings, rest);
-        }
-
-        // that note says enough for a log with nothing in sight
-        if rest != card.log || log.behind <= 1 {
+        if let Ok(log) = &row.log
+            && (is_blank || !self.placed_cells(card, log).is_empty())
+            && !self.measures.is_triangle
+        {
             self.earlier_entries(scene, log, seat, card);
         }
     }
 
     /// Stands in for the entries that are out of sight, so that the log doesn't seem to lack them.
-    fn earlier_entries(&self, scene: &mut Scene, log: &Log, seat: &Seat, card: &CardFrame) {
+    fn earlier_entries(
+        &self,
+        scene: &mut Scene,
+        log: &read::log::Log,
+        seat: &Seat,
+        card: &CardFrame,
+    ) {
         if log.last <= log.setup_end {
             return;
         }
@@ -277,11 +239,6 @@ impl Drawing<'_> {
         scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
     }
 
-    fn log_note(&self, scene: &mut Scene, id: Id, wordings: [Text; 2], frame: Rect) {
-        let text = self.theme.fit(wordings, frame.width() - self.theme.padding);
-        scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
-    }
-
     /// Returns true for the one member of its side that names the indexes: its leader once the action is over, or else the first.
     pub(super) fn is_labelled(&self, seat: &Seat) -> bool {
         let sheet = &self.layout.sheets[seat.sheet];
@@ -292,7 +249,7 @@ impl Drawing<'_> {
     }
 
     /// Writes the indexes above a card's entries, and “store” above its drum.
-    pub(super) fn indexes(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+    pub(super) fn indexes(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {
         let (theme, text, member) = (&self.theme, &self.painter.words.ring, row.member.id);
         let (Some(card), Ok(log)) = (self.layout.cards.get(&member), &row.log) else { return };
         let height = theme.line_height + theme.gap;
@@ -347,57 +304,23 @@ impl Drawing<'_> {
         }
     }
 
-    /// Says below one entry what its dashes mean, unless a tally says that already.
-    pub(super) fn pending_caption(&self, scene: &mut Scene, space: &mut FreeSpace) {
-        let logs = || self.rows.rows.iter().flat_map(|row| &row.log);
-        let is_committed = |cell: &Cell| {
-            let mut knowing = logs().filter(|log| log.committed >= cell.piece.to as Index);
-            knowing.any(|log| {
-                log.cells.iter().any(|it| it.piece == cell.piece && it.term == cell.term)
-            })
-        };
-
-        for (row, seat) in self.seated_rows().filter(|(row, _)| row.member.runs()) {
-            let (Some(card), Ok(log)) = (self.layout.cards.get(&seat.member), &row.log) else {
-                continue;
-            };
-            let mut cells = self.placed_cells(card, log).into_iter();
-            let is_open = |cell: &Cell| {
-                cell.safety == Safety::Stored && cell.entry.is_some() && !is_committed(cell)
-            };
-            let Some((_, entry)) = cells.find(|(cell, _)| is_open(cell)) else { continue };
-
-            // it's wider than its entry, so it points at that
-            let (theme, words) = (&self.theme, Text::note(self.painter.words.ring.on_disk_only));
-            let line = card.rect.below(theme.line_height + theme.gap);
-            let (x, stage) = (entry.center_x(), self.hints.stage);
-            let (text, line, anchor) = if seat.outward == Outward::Left {
-                let line = Rect { left: stage.left, right: x + theme.gap, ..line };
-                (words + Text::note("↑"), line, Anchor::End)
-            } else {
-                let line = Rect { left: x - theme.gap, right: stage.right, ..line };
-                (Text::note("↑") + words, line, Anchor::Start)
-            };
-            let label =
-                theme.label(ElementKind::PendingCaption.of(seat.member), &text, line, anchor);
-            if space.place_off_lines(seat, label.rect) {
-                return scene.add(label);
-            }
-        }
-    }
-
     /// Lays the first entry that a member has dropped beside its card, struck out.
-    pub(super) fn dropped(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+    pub(super) fn dropped(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {
         let is_in_log = self
             .rows
             .reveal
             .as_ref()
             .is_some_and(|it| it.is_about(seat.member) && it.struck().is_some());
-        if !is_in_log && !self.rows.omitted.log {
-            let side = self.theme.button_height + self.theme.padding;
-            let side = side.min(self.layout.columns.tile.height());
-            self.painter
-                .dropped_entries(scene, row, (1, side), |_, size| space.place_remark(seat, size));
+        let Some(dropped) = row.dropped.as_ref().filter(|_| !is_in_log && !self.rows.omitted.log)
+        else {
+            return;
+        };
+
+        let dropped = DroppedEntries { member: seat.member, dropped, named: 1 };
+        let side =
+            (self.theme.button_height + self.theme.padding).min(self.layout.columns.tile.height());
+        if let Some(frame) = space.place_remark(seat, dropped.size(&self.painter, side)) {
+            dropped.draw(&self.painter, scene, frame);
         }
     }
 }

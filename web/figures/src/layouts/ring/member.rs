@@ -3,16 +3,16 @@
 use super::{
     Drawing,
     seating::{Outward, Seat},
-    space::{FreeSpace, Prefer},
+    space::{Prefer, Room},
 };
 use crate::{
     options::Selection,
     read::Row,
-    scene::{
-        Anchor, Beat, Element, ElementKind, Em, Hue, Point, Rect, Ring, Scene, Shape, Style, Text,
-        Tone,
+    scene::{Anchor, Element, ElementKind, Hue, Rect, Ring, Scene, Style, Text, Tone},
+    widgets::{
+        Member,
+        member::{Timer, label, state_word},
     },
-    widgets::member::{any_timer, label, state_word, timer},
 };
 use account::cluster::{
     frame::{MemberView, Role},
@@ -20,72 +20,31 @@ use account::cluster::{
 };
 use engine::base::NONE;
 
-/// As parts of a circle's radius: the size of its name, the width and the height of its crown, and
-/// where the cross of a member that's down is.
-const NAME_SIZE: f32 = 0.7;
-const CROWN_WIDTH: f32 = 1.05;
-const CROWN_HEIGHT: f32 = 0.85;
-const CROSS_OFFSET: f32 = 0.75;
-/// A smaller circle has no room for a cross.
-const BADGE_RADIUS: Em = Em(1.2);
-
 impl Drawing<'_> {
-    pub(super) fn circle(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
-        let (theme, view, radius) = (&self.theme, &row.member, self.layout.radius);
-        let part = |share: f32| (radius as f32 * share) as i32;
+    pub(super) fn circle(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {
+        let (view, circle) = (&row.member, Rect::square(seat.center, 2 * self.layout.radius));
+        let timer = match view.role {
+            _ if !self.measures.is_triangle => Timer::Overdue,
+            // a figure of an election also shows the timers that heartbeats keep full
+            Role::Follower if !self.rows.omitted.details => Timer::Always,
+            Role::Follower => Timer::Overdue,
+            // at a candidate, a timer that is full again would hide that it has run out
+            Role::PreCandidate | Role::Candidate | Role::Leader | Role::Crashed => Timer::Never,
+        };
+        let member = Member { timer, ..Member::button(self.painter.words, row) };
+        member.draw(&self.painter, scene, circle);
+        if let Some(crown) = member.crown(circle) {
+            space.reserve(crown);
+        }
 
-        let mut circle = self.painter.member_button(row, Rect::square(seat.center, 2 * radius));
-        circle.type_size = part(NAME_SIZE).max(theme.type_size);
-        let disc = self.layout.disc(seat);
-        let shape = if view.learner { Shape::Box(theme.margin) } else { Shape::Round };
-        scene.add(
-            Element::new(
-                Ring::Rim.of(view.id),
-                disc.expand(-theme.stroke / 2),
-                shape.clone(),
-                Style::Sheet,
-            )
-            .hue(circle.hue),
-        );
         if self.options.selection == Selection::Member(view.id) {
-            scene.add(Element::new(Ring::Halo.of(view.id), disc, shape, Style::Line).hue(Hue::You));
-        }
-        scene.add(circle);
-
-        // a figure of an election also shows the timers that heartbeats keep full
-        let timer =
-            if self.measures.is_triangle && !self.rows.omitted.details { any_timer } else { timer };
-        // a learner never campaigns. At a candidate, a timer that is full again would hide that it has run out
-        if !view.learner
-            && (view.role == Role::Follower || !self.measures.is_triangle)
-            && let Some(timer) = timer(view, disc.expand(-theme.stroke), Style::Heavy)
-        {
-            scene.add(Element::new(
-                Ring::TimerTrack.of(view.id),
-                timer.rect,
-                Shape::Round,
-                Style::Track,
-            ));
-            scene.add(timer);
-        }
-
-        if view.role == Role::Leader && !view.paused {
-            let (width, height) = (part(CROWN_WIDTH), part(CROWN_HEIGHT));
-            let rect =
-                Rect::around(seat.center.x, seat.center.y - radius - height * 2 / 5, width, height);
-            let rect = rect.clamp(self.hints.stage);
-            space.reserve(rect);
-            let crown =
-                Element::new(ElementKind::Crown.of(view.id), rect, Shape::Crown, Style::Solid);
-            scene.add(crown.hue(Hue::Term(view.term)).beat(Beat::Win));
-        } else if view.is_down() && radius >= theme.px(BADGE_RADIUS) {
-            let corner = Point { x: part(CROSS_OFFSET), y: -part(CROSS_OFFSET) };
-            let rect =
-                Rect::square(seat.center, theme.line_height + theme.stroke).translate(corner);
-            scene.add(
-                Element::new(Ring::Down.of(view.id), rect, Shape::Lost, Style::Outlined)
-                    .hue(Hue::Alarm),
+            let halo = Element::new(
+                Ring::Halo.of(view.id),
+                Member::rim(circle),
+                member.body(circle).shape,
+                Style::Line,
             );
+            scene.add(halo.hue(Hue::You));
         }
     }
 
@@ -121,7 +80,7 @@ impl Drawing<'_> {
     }
 
     /// Writes at each card what sets its member apart. A follower needs no word.
-    pub(super) fn standings(&self, scene: &mut Scene, space: &mut FreeSpace) {
+    pub(super) fn standings(&self, scene: &mut Scene, space: &mut Room) {
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
         for (row, seat) in self.seated_rows().filter(|_| self.has_cards) {
             let view = &row.member;
@@ -141,7 +100,13 @@ impl Drawing<'_> {
                 continue;
             }
 
-            let role = label(self.painter.words, view).map(|_| self.role(view)).unwrap_or_default();
+            // a crown says who leads
+            let is_named =
+                view.role != Role::Leader || view.paused || self.options.section.names_roles;
+            let role = label(self.painter.words, view)
+                .filter(|_| is_named)
+                .map(|_| self.role(view))
+                .unwrap_or_default();
             let term = if self.names_term(view, seat) { self.term(view) } else { Text::default() };
             // without room for both, a crown or a cross says the role
             let choices = [
@@ -165,17 +130,17 @@ impl Drawing<'_> {
     }
 
     /// Writes beside each bare circle what its member is doing, unless its tally says that.
-    pub(super) fn captions(&self, scene: &mut Scene, space: &mut FreeSpace) {
+    pub(super) fn captions(&self, scene: &mut Scene, space: &mut Room) {
         if self.has_cards {
             return;
         }
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
-        let mut is_timer_named = self.options.is_miniature || self.hints.is_guided;
+        let mut is_timer_named = self.options.is_bare || self.options.section.names_roles;
 
         for (row, seat) in self.seated_rows() {
             let (view, text) = (&row.member, &self.painter.words.ring);
             let is_drawn = |kind: ElementKind| scene.find(&kind.of(view.id)).is_some();
-            if !self.hints.is_guided
+            if !self.options.section.names_roles
                 && self.layout.dock.is_none()
                 && row.tally.as_ref().is_some_and(|it| is_drawn(ElementKind::Tally(it.topic)))
             {
@@ -183,13 +148,14 @@ impl Drawing<'_> {
             }
 
             // a follower has the colour of its term, but a lesson may speak of the number
-            let term =
-                if self.hints.is_guided || self.options.is_miniature || view.role != Role::Follower
-                {
-                    self.term(view)
-                } else {
-                    Text::default()
-                };
+            let term = if self.options.section.names_roles
+                || self.options.is_bare
+                || view.role != Role::Follower
+            {
+                self.term(view)
+            } else {
+                Text::default()
+            };
             let has_just_voted = view.role == Role::Follower
                 && view.lead.id == NONE
                 && ![NONE, view.member].contains(&view.vote.id);

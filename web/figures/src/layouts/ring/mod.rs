@@ -19,7 +19,7 @@
 mod cable;
 mod card;
 mod handles;
-mod lane;
+
 mod layout;
 mod links;
 mod log;
@@ -48,18 +48,11 @@ use engine::{
     sim::{Peer, World},
 };
 use layout::Layout;
-pub use layout::Measures;
+use layout::Measures;
 pub use links::link_quality;
 use seating::Seat;
-use space::FreeSpace;
+use space::Room;
 pub use triangle::{is_triangle, triangle_height};
-
-#[derive(Clone, Copy, Default)]
-pub struct RingOptions {
-    pub selection: Selection,
-    /// A small figure in a text has no cards, and shows every link because a click cuts it.
-    pub is_miniature: bool,
-}
 
 struct Drawing<'a> {
     painter: Painter<'a>,
@@ -68,7 +61,7 @@ struct Drawing<'a> {
     frame: &'a Frame,
     rows: &'a Rows,
     hints: &'a LayoutHints,
-    options: RingOptions,
+    options: &'a Options<'a>,
     measures: Measures,
     layout: Layout,
     /// Until the first request, the logs and the stores have nothing to show.
@@ -92,35 +85,35 @@ pub fn draw(
     let mut hints =
         LayoutHints { stage: hints.stage.union(Rect::from_size(least, least)), ..*hints };
     if is_triangle(hints.omitted, source.frame.members.len()) {
-        hints = hints.filling_slide(|theme| triangle_height(theme, hints.stage.width()));
+        hints = hints.grown(|theme| triangle_height(theme, hints.stage.width()));
     }
 
     // only the rows can choose an index
     let source = &Source { choice: &Choice { at: None, ..source.choice.clone() }, ..*source };
-    let measures = Measures::new(&hints, source.frame, options.is_miniature);
+    let measures = Measures::new(&hints, source.frame, options.is_bare);
     let rows = if measures.is_triangle {
         Rows::read_figure(source, measures.capacity, disks)
     } else {
         Rows::read_with_stores(source, measures.capacity, measures.store_keys, disks)
     };
     let painter = Painter { theme: hints.theme, words: options.words, names: &rows.short_names() };
-    let options = RingOptions { selection: options.selection, is_miniature: options.is_miniature };
+
     let scene = scene(painter, source, &rows, &hints, (options, measures), handles);
     (rows, scene)
 }
 
 /// Draws the ring. The rows must have been read with the capacity of its [`Measures`].
-pub fn scene(
+fn scene(
     painter: Painter,
     source: &Source,
     rows: &Rows,
     hints: &LayoutHints,
-    (options, measures): (RingOptions, Measures),
+    (options, measures): (&Options, Measures),
     handles: Option<&mut HandleBuilder>,
 ) -> Scene {
     let world = source.timeline.world();
     let has_request = world.clients().next().is_some() || !rows.keys.is_empty();
-    let is_bare = options.is_miniature || hints.omitted.log && hints.omitted.store;
+    let is_bare = options.is_bare || hints.omitted.log && hints.omitted.store;
     let has_cards = has_request && !is_bare;
     let layout = if measures.is_triangle { Layout::triangle } else { Layout::new };
     let drawing = Drawing {
@@ -140,7 +133,7 @@ pub fn scene(
     // in this order, the more important element gets its room first
     let mut scene =
         Scene { width: hints.stage.width(), height: hints.stage.height(), elements: Vec::new() };
-    let mut space = FreeSpace::new(&drawing.layout, &drawing.theme);
+    let mut space = Room::new(&drawing.layout, hints);
     if measures.is_triangle {
         drawing.triangle(&mut scene, &mut space, handles);
         return scene;
@@ -164,7 +157,7 @@ pub fn scene(
     }
     drawing.tags(&mut scene, &mut space, handles.as_deref());
     drawing.remarks(&mut scene, &mut space);
-    drawing.pending_caption(&mut scene, &mut space);
+
     drawing.qualities(&mut scene);
     if let Some(handles) = handles {
         drawing.handles(&mut scene, handles, &stores);

@@ -3,9 +3,8 @@
 use super::{
     Drawing,
     log::FEW_MEMBERS,
-    messages::MAX_WORDS_WIDTH,
     seating::Seat,
-    space::{FreeSpace, Prefer},
+    space::{Prefer, Room},
 };
 use crate::{
     read::{
@@ -14,7 +13,7 @@ use crate::{
         request::{Progress, Request, Wait},
     },
     scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
-    widgets::{Painter, TallyBox},
+    widgets::{Painter, TallyBox, message::MAX_WORDS_WIDTH},
 };
 use account::{
     answer::Answer,
@@ -48,7 +47,7 @@ const MAX_EQUAL_REMARKS: usize = 2;
 
 impl Drawing<'_> {
     /// Your request gets its room first, so that an election doesn't push it aside.
-    pub(super) fn notes(&self, scene: &mut Scene, space: &mut FreeSpace) {
+    pub(super) fn notes(&self, scene: &mut Scene, space: &mut Room) {
         let request = self.rows.request.as_ref();
         let first =
             [request.map(|it| it.member), request.and_then(|it| Some(it.tally.as_ref()?.member))];
@@ -60,7 +59,7 @@ impl Drawing<'_> {
     }
 
     /// Adds the steps' remarks, and the sign of a wait in the middle of the network.
-    pub(super) fn remarks(&self, scene: &mut Scene, space: &mut FreeSpace) {
+    pub(super) fn remarks(&self, scene: &mut Scene, space: &mut Room) {
         for (row, seat) in self.seated_rows() {
             let Some(remark) = row.remark.filter(|it| self.is_spokesman(row, *it)) else {
                 continue;
@@ -68,10 +67,10 @@ impl Drawing<'_> {
             if matches!(remark, Remark::UpToDate | Remark::Behind) && self.hides_read_index() {
                 continue;
             }
-            // on a slide, the headline and the watcher's flag are enough
+            // the headline and the watcher's flag are enough
             let is_of_watch =
                 matches!(remark, Remark::StartsInPast | Remark::SendsHistory | Remark::Delivered);
-            if is_of_watch && self.hints.is_slide && !self.rows.stores.is_empty() {
+            if is_of_watch && !self.rows.stores.is_empty() {
                 continue;
             }
 
@@ -103,7 +102,7 @@ impl Drawing<'_> {
             || alike.min_by_key(|id| (!has_store(id), Some(*id) != told)) == Some(row.member.id)
     }
 
-    fn notes_at(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+    fn notes_at(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {
         let second = self.rows.second_request.as_ref();
         let second_tally =
             second.and_then(|it| it.tally.as_ref()).filter(|it| it.member == seat.member);
@@ -114,16 +113,16 @@ impl Drawing<'_> {
             let mut here = request
                 .filter(|it| it.member == seat.member && !matches!(it.progress, Progress::Sent(_)));
             // your card has your command, so a note that only repeats it goes
-            let has_card = self.hints.prompt.is_some() || self.hints.is_slide;
+
             let is_on_card =
-                |it: &Request| it.client == TERMINAL && has_card && !self.hints.is_guided;
+                |it: &Request| it.client == TERMINAL && self.options.omits_your_command;
             here.take_if(|it| {
                 let is_plain =
                     matches!(it.progress, Progress::Waiting(Wait::Other | Wait::Step(_)));
                 is_on_card(it) && is_plain && !it.is_doomed && !it.is_serializable
             });
             // beside the tally of your request, an earlier one would compete with it
-            let is_crowded = is_second && row.tally.is_some() && !self.hints.is_guided;
+            let is_crowded = is_second && row.tally.is_some() && !self.options.section.names_roles;
             here.take_if(|it| is_crowded && it.client != TERMINAL && it.is_waiting());
             let is_counted = |it: &Request| {
                 (it.is_waiting() || it.given_answer().is_some_and(Answer::is_ok)) && !is_on_card(it)
@@ -162,10 +161,10 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns true for a winner's votes on one side of a slide. Only their dots would fit there, without its role and term.
+    /// Returns true for a winner's votes on one side of a low stage. Only their dots would fit there, without its role and term.
     pub(super) fn omits_votes(&self, row: &Row, tally: &Tally) -> bool {
         let has_won = tally.topic == Topic::Votes && row.member.role == Role::Leader;
-        has_won && self.hints.is_slide && self.has_cards && self.layout.sheets.len() > 1
+        has_won && self.measures.is_low && self.has_cards && self.layout.sheets.len() > 1
     }
 
     fn hides_read_index(&self) -> bool {
@@ -217,10 +216,10 @@ impl Drawing<'_> {
         title.unwrap_or_default().bold().tone(Tone::Hue)
     }
 
-    fn tally(&self, scene: &mut Scene, space: &mut FreeSpace, seat: &Seat, boxed: TallyBox) {
+    fn tally(&self, scene: &mut Scene, space: &mut Room, seat: &Seat, boxed: TallyBox) {
         // without cards, the election is the subject. With them, a pre-vote may be tried again and again
         let is_subject = !self.has_cards && self.measures.is_wide;
-        let is_minor = self.options.is_miniature
+        let is_minor = self.options.is_bare
             || boxed.tally.topic == Topic::PreVotes && self.layout.sheets.len() > 1;
         if is_minor && space.dock.is_some() {
             return;
@@ -272,7 +271,7 @@ impl Drawing<'_> {
     }
 
     /// Takes room above your figure for an answer that has reached you.
-    fn bubble(&self, space: &mut FreeSpace, request: &Request, size: Rect) -> Option<Rect> {
+    fn bubble(&self, space: &mut Room, request: &Request, size: Rect) -> Option<Rect> {
         let is_yours = request.client == TERMINAL && request.has_ended() && space.dock.is_none();
         let figure = self.layout.you.filter(|_| is_yours)?;
         let rect = figure.expand(self.theme.gap).above(size.height());
@@ -286,12 +285,12 @@ impl Drawing<'_> {
     fn request(
         &self,
         scene: &mut Scene,
-        space: &mut FreeSpace,
+        space: &mut Room,
         seat: &Seat,
         request: &Request,
         avoids_links: bool,
     ) {
-        let Some(mut request) = self.hints.as_told(self.rows, request) else { return };
+        let Some(mut request) = self.rows.as_told(request) else { return };
         if self.hides_read_index()
             && let Progress::Waiting(Wait::ReadIndex(_) | Wait::Apply(_)) = request.progress
         {

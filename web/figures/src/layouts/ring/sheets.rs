@@ -3,7 +3,7 @@
 use super::{
     Drawing,
     seating::{Outward, SheetFrame, tear_x},
-    space::FreeSpace,
+    space::Room,
 };
 use crate::{
     scene::{
@@ -13,7 +13,7 @@ use crate::{
 };
 
 impl Drawing<'_> {
-    pub(super) fn sheets(&self, scene: &mut Scene, space: &mut FreeSpace, has_handles: bool) {
+    pub(super) fn sheets(&self, scene: &mut Scene, space: &mut Room, has_handles: bool) {
         if self.layout.sheets.len() < 2 {
             return;
         }
@@ -64,7 +64,7 @@ impl Drawing<'_> {
     }
 
     /// Writes whether a side is a majority, into a free corner of its sheet.
-    fn verdict(&self, scene: &mut Scene, space: &mut FreeSpace, sheet: &SheetFrame, tone: Tone) {
+    fn verdict(&self, scene: &mut Scene, space: &mut Room, sheet: &SheetFrame, tone: Tone) {
         let theme = self.theme.heading();
         let mut inner = sheet.rect.expand(-theme.padding).shrink_x(theme.padding);
         let lines = [inner.take_top(theme.line_height), inner.take_bottom(theme.line_height)];

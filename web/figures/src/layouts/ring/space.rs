@@ -1,11 +1,14 @@
-//! Finds room for a note or a tag. It touches something of its member's, covers nothing, and lies
-//! on as few lines as it can.
+//! The places that the ring offers a note or a tag. Each touches something of its member's, and the best lies on the fewest lines.
 
 use super::{
     layout::Layout,
     seating::{Outward, Seat},
 };
-use crate::scene::{Anchor, Em, Point, PointF, Polyline, Rect, Theme};
+use crate::{
+    layouts::LayoutHints,
+    scene::{Anchor, Em, Point, PointF, Polyline, Rect, Theme},
+    widgets::FreeSpace,
+};
 use engine::base::MachineId;
 
 /// What speaks against a place: it lies on a link that is idle, in the way of a message's words, next to
@@ -24,10 +27,10 @@ pub(super) enum Prefer {
     Below,
 }
 
-pub(super) struct FreeSpace<'a> {
+pub(super) struct Room<'a> {
     layout: &'a Layout,
     gap: i32,
-    taken: Vec<Rect>,
+    free: FreeSpace,
     /// What has been placed, and for whom.
     placed: Vec<(MachineId, Rect)>,
     theme: Theme,
@@ -37,11 +40,13 @@ pub(super) struct FreeSpace<'a> {
     pub dock: Option<Rect>,
 }
 
-impl<'a> FreeSpace<'a> {
-    pub fn new(layout: &'a Layout, theme: &Theme) -> FreeSpace<'a> {
+impl<'a> Room<'a> {
+    pub fn new(layout: &'a Layout, hints: &LayoutHints) -> Room<'a> {
+        let (theme, mut free) = (&hints.theme, FreeSpace::new(hints.stage));
         let discs = layout.seats.iter().map(|seat| layout.disc(seat));
-        let taken =
-            discs.chain(layout.cards.values().map(|card| card.rect)).chain(layout.you).collect();
+        for rect in discs.chain(layout.cards.values().map(|card| card.rect)).chain(layout.you) {
+            free.reserve(rect);
+        }
 
         // this doesn't look at the messages, or a note would jump with each one
         let (mut idle_lines, mut busy_lines) = (Vec::new(), Vec::new());
@@ -55,10 +60,10 @@ impl<'a> FreeSpace<'a> {
                 lines.push((ends[0].towards(ends[1], rim), ends[1].towards(ends[0], rim)));
             }
         }
-        FreeSpace {
+        Room {
             layout,
             gap: theme.gap + theme.stroke / 2,
-            taken,
+            free,
             placed: Vec::new(),
             theme: *theme,
             idle_lines,
@@ -68,7 +73,7 @@ impl<'a> FreeSpace<'a> {
     }
 
     pub fn is_free(&self, rect: Rect) -> bool {
-        !self.taken.iter().any(|taken| taken.intersects(rect))
+        self.free.is_free(rect)
     }
 
     /// Returns true if a line that is drawn crosses this place.
@@ -77,7 +82,7 @@ impl<'a> FreeSpace<'a> {
     }
 
     pub fn reserve(&mut self, rect: Rect) {
-        self.taken.push(rect);
+        self.free.reserve(rect);
     }
 
     pub fn avoid(&mut self, line: &Polyline) {
@@ -173,11 +178,6 @@ impl<'a> FreeSpace<'a> {
         is_free
     }
 
-    /// The same, but only if no line that is drawn crosses it.
-    pub fn place_off_lines(&mut self, seat: &Seat, rect: Rect) -> bool {
-        self.cost(seat, rect) < ON_BUSY_LINK && self.place_at(seat, rect)
-    }
-
     fn take(&mut self, seat: &Seat, rect: Rect) -> Rect {
         self.reserve(rect);
         self.placed.push((seat.member, rect));
@@ -188,20 +188,10 @@ impl<'a> FreeSpace<'a> {
         let sheet = self.layout.sheets[seat.sheet].rect.expand(-self.gap / 2);
         let candidates = self.candidates(seat, size, prefer).map(|rect| rect.clamp(sheet));
 
-        let mut best: Option<(usize, Rect)> = None;
-        for rect in candidates
-            .filter(|it| sheet.contains_rect(*it) && self.is_free(it.expand(self.gap / 2)))
-        {
-            let cost = self.cost(seat, rect);
-            if best.is_none_or(|(least, _)| cost < least) {
-                best = Some((cost, rect));
-            }
-            if cost == 0 {
-                break;
-            }
-        }
-
-        best.map(|(_, rect)| rect)
+        let padded =
+            candidates.filter(|it| sheet.contains_rect(*it)).map(|it| it.expand(self.gap / 2));
+        let bare = |rect: Rect| rect.expand(-(self.gap / 2));
+        self.free.cheapest(padded, |rect| self.cost(seat, bare(rect))).map(bare)
     }
 
     fn cost(&self, seat: &Seat, rect: Rect) -> usize {

@@ -1,25 +1,27 @@
 //! The large stores below the ring, each tied to its member's drum.
 
-use super::{Drawing, seating::Outward, space::FreeSpace};
+use super::{Drawing, seating::Outward, space::Room};
 use crate::{
     scene::{Element, Em, Point, PointF, Polyline, Ring, Scene, Style},
-    widgets::store::{StoreFrames, StoreLabels},
+    widgets::store::{Store, StoreFrames, StoreLabels},
 };
 use engine::base::MachineId;
 
 const NOTE_OVERHANG: Em = Em(3.5);
 
 impl<'a> Drawing<'a> {
-    pub(super) fn stores(&self, scene: &mut Scene, space: &mut FreeSpace) -> Vec<StoreFrames<'a>> {
+    pub(super) fn stores(&self, scene: &mut Scene, space: &mut Room) -> Vec<StoreFrames<'a>> {
         let mut all = Vec::new();
         for (view, rect) in self.rows.stores.iter().zip(&self.layout.stores) {
             let labels = StoreLabels {
                 omits_revisions: self.rows.omitted.revisions,
-                is_terse: self.hints.is_slide,
+
                 source: self.rows.narration.is_slow.then(|| Ring::Drum.of(view.member)),
                 ..StoreLabels::default()
             };
-            let frames = self.painter.store(scene, view, &labels, self.measures.store_size, *rect);
+            let frames =
+                Store { view, labels: &labels, size: self.measures.store_size, has_card: true }
+                    .draw(&self.painter, scene, *rect);
             if let Some(tether) = self.tether(view.member, &frames) {
                 space.avoid(&tether);
                 let path = tether.rounded_path(self.theme.tile_height.into());

@@ -4,14 +4,13 @@
 use super::{
     Drawing,
     seating::Seat,
-    space::{FreeSpace, Prefer},
+    space::{Prefer, Room},
 };
 use crate::{
     handles::HandleBuilder,
     options::{HandleVisibility, Selection},
     read::{
         Row,
-        entry::label,
         inside::{
             leases::Lease,
             watchers::{Cursor, Group},
@@ -20,10 +19,11 @@ use crate::{
         reply::{at_member, replies},
     },
     scene::{
-        Anchor, Control, Element, ElementKind, Em, Gauge, Hue, Id, Inner, Rect, Ring, Scene, Shape,
+        Anchor, Control, Element, ElementKind, Em, Hue, Id, Inner, Layer, Rect, Ring, Scene,
         StorePart, Style, Text, Tone,
     },
     text::answer_text,
+    widgets::{ClientFigure, Flag, LeaseGauge, detail_id},
 };
 use account::{
     answer::Answer,
@@ -38,7 +38,7 @@ use engine::{
 /// The widest tag beside a card, and on a narrow stage.
 const WIDTH: Em = Em(19.0);
 const NARROW_WIDTH: Em = Em(11.5);
-const GAUGE_WIDTH: Em = Em(3.2);
+const GAUGE_WIDTH: Em = Em(9.0);
 /// The most tags of one kind at a member. The others are counted.
 const MAX_OF_A_KIND: usize = 2;
 
@@ -46,7 +46,7 @@ impl Drawing<'_> {
     pub(super) fn tags(
         &self,
         scene: &mut Scene,
-        space: &mut FreeSpace,
+        space: &mut Room,
         handles: Option<&HandleBuilder>,
     ) {
         // an answer is worth keeping if there's another side to compare it with, or if it's bad
@@ -152,13 +152,14 @@ impl Drawing<'_> {
             Some(word) => Text::words(words.ring.got) + word.bold(),
             None => Text::words(words.inside.group(cursor.group)),
         };
-        let tag = self.painter.watcher(member, cursor, state, self.tag_frame(), Anchor::Start);
-        Element { classes: format!("tag {}", tag.classes), ..tag }
+        let flag = Flag::of_watcher(&self.painter, member, cursor, true, Some(state));
+        let tag = flag.element(&self.painter, self.tag_frame(), Anchor::Start);
+        Element { id: Inner::Watcher(cursor.id).of(member), ..tag }
     }
 
     /// Draws the leases that expire next, and returns how many are left out. Only a leader times them.
     /// Without one, they stand still at the first running member.
-    fn leases(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) -> usize {
+    fn leases(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) -> usize {
         let theme = &self.theme;
         let machine = self.world.machine(seat.member);
         let server = machine.and_then(|machine| machine.server.as_ref());
@@ -178,35 +179,23 @@ impl Drawing<'_> {
         for lease in leases.into_iter().take(MAX_OF_A_KIND) {
             let Some(lease) = Lease::new(machine, lease.id, self.rows.now) else { continue };
             let name = Text::words(self.painter.words.ring.lease).bold();
-            let wordings =
-                self.painter.lease_time(&lease).into_iter().map(|time| name.clone() + time);
-            let extra = theme.px(GAUGE_WIDTH) + theme.padding;
-            let text = theme.fit(wordings.chain([name.clone()]), self.tag_frame().width() - extra);
             let size = Rect::from_size(
-                theme.width(&text) + extra + 2 * theme.padding,
+                theme.width(&name) + theme.padding + theme.px(GAUGE_WIDTH),
                 theme.button_height,
             );
-            let Some(rect) = space.place(seat, size, Prefer::Below) else { continue };
+            let Some(mut line) = space.place(seat, size, Prefer::Below) else { continue };
 
-            let mut line = rect.shrink_x(theme.padding);
-            let tag = Element::new(
-                Inner::Lease(lease.id).of(seat.member),
-                rect,
-                Shape::Box(theme.radius),
-                Style::Plain,
-            );
-            scene.add(
-                theme.write(tag, &text, line, Anchor::Start).aliases([label::lease(lease.id)]),
-            );
-            let whole = (lease.ttl as u64).saturating_mul(1_000_000);
-            let left = lease.left.map_or(whole, |left| left.us());
-            self.painter.gauge(
+            let id = detail_id(Layer::Elements, "lease", folded).of(seat.member);
+            scene.add(theme.label(
+                id,
+                &name,
+                line.take_left(theme.width(&name) + theme.padding),
+                Anchor::Start,
+            ));
+            LeaseGauge { member: seat.member, lease: &lease, key: None, timekeeper: None }.draw(
+                &self.painter,
                 scene,
-                seat.member,
-                Gauge::Lease(lease.id),
-                line.take_right(theme.px(GAUGE_WIDTH)),
-                left,
-                whole,
+                line,
             );
             folded -= 1;
         }
@@ -241,43 +230,31 @@ impl Drawing<'_> {
     /// Returns a client's tag. Its last answer may be long ago, so only a click shows that.
     fn client(&self, view: &ClientView) -> Element {
         let words = self.painter.words;
-        let name = self.painter.client(view.id);
         let (state, wordings) = match (&view.waits, &view.last) {
-            _ if view.paused => {
-                (words.stage.paused.into(), vec![name + Text::note(words.stage.paused)])
-            }
+            _ if view.paused => (words.stage.paused.into(), vec![Text::note(words.stage.paused)]),
             (Some(request), _) => {
                 let verb = request.split(' ').next().unwrap_or_default();
                 (
                     words.stage.asks(request),
-                    [request, verb]
-                        .map(|it| name.clone() + Text::literal(it).tone(Tone::Muted))
-                        .into(),
+                    [request, verb].map(|it| Text::literal(it).tone(Tone::Muted)).into(),
                 )
+            }
+            (None, Some(answer @ Answer::Failed { .. })) => {
+                (answer_text(words, answer), vec![Text::words(words.rows.failed).tone(Tone::Alarm)])
             }
             (None, Some(answer)) => (answer_text(words, answer), Vec::new()),
             (None, None) => (words.stage.asks_any.into(), Vec::new()),
         };
 
+        let figure = ClientFigure { id: view.id, is_paused: view.paused };
+        let tag = figure.in_line(&self.painter, wordings, self.tag_frame());
         let style = if self.options.selection == Selection::Client(view.id) {
             Style::Bold
         } else {
-            Style::Card
+            Style::Clear
         };
-        let has_failed = matches!(view.last, Some(Answer::Failed { .. }));
-        let idle = if has_failed {
-            self.painter.client(view.id) + Text::words(words.rows.failed).tone(Tone::Alarm)
-        } else {
-            self.painter.client(view.id)
-        };
-        let bare = Text::literal(Peer::Client(view.id)).bold();
-        let tag = self.tag(
-            Ring::Client(view.id).shared(),
-            wordings.into_iter().chain([idle, bare]),
-            style,
-        );
-        let name = format!("{}: {state}", words.stage.client(view.id));
-        tag.hue(Hue::You).classes("client").control(Control::Button(name))
+        Element { style, ..tag }
+            .control(Control::Button(format!("{}: {state}", words.stage.client(view.id))))
     }
 
     /// Returns where a client is drawn at a member: its tag, its watcher, its request, or the count

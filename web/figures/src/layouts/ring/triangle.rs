@@ -1,4 +1,4 @@
-//! The ring as a figure in an article: up to three large members, each with the end of its log.
+//! The ring of up to three large members, each with the end of its log.
 //! It has no stores and no sheets, and everything has a fixed place, so only messages move.
 //!
 //! ```text
@@ -13,7 +13,7 @@ use super::{
     layout::{CardFrame, Layout, last_elected},
     log::LogColumns,
     seating::{Outward, Seat, SheetFrame},
-    space::FreeSpace,
+    space::Room,
 };
 use crate::{
     handles::HandleBuilder,
@@ -22,14 +22,13 @@ use crate::{
     read::{
         Row, Rows,
         intent::{Phrase, refusals},
-        log::Safety,
         narration::Remark,
     },
     scene::{
-        Anchor, Axis, Beat, Control, Element, ElementKind, Em, Hue, Layer, Origin, Point, PointF,
-        Polyline, Rect, Ring, Scene, Shape, Style, Text, Theme, Tone,
+        Anchor, Axis, Beat, Element, ElementKind, Em, Hue, Layer, Point, PointF, Polyline, Rect,
+        Ring, Scale, Scene, Shape, Style, Text, Theme, Tone,
     },
-    widgets::{Painter, TallyBox, tall_client},
+    widgets::{Bubble, ClientFigure, ClientFrames, Painter, TallyBox, detail_id, message::Cargo},
 };
 use account::cluster::{frame::Role, message::Class, tally::Topic};
 use engine::{
@@ -148,7 +147,7 @@ impl Layout {
         let members = Vec::from_iter(seats.iter().map(|seat| seat.member));
         let (hub, half) = (last_elected(rows, &members), Outward::Right);
         let sheets = vec![SheetFrame { number: 0, members, rect: stage, bounds: stage, half, hub }];
-        let columns = LogColumns::new(painter, rows, Rect::from_size(tile, tile), 0, &[]);
+        let columns = LogColumns::last(painter.theme, rows, Rect::from_size(tile, tile), TILES);
         let (stores, dock, you) = (Vec::new(), None, None);
         Layout { sheets, seats, radius, outer_radius, cards, columns, stores, dock, you }
     }
@@ -158,13 +157,14 @@ impl Drawing<'_> {
     pub(super) fn triangle(
         &self,
         scene: &mut Scene,
-        space: &mut FreeSpace,
+        space: &mut Room,
         handles: Option<&mut HandleBuilder>,
     ) {
         self.acting_client(scene);
         self.losses(scene, space);
         for (row, seat) in self.seated_rows() {
             self.card(scene, row, seat);
+            self.column_marks(scene, seat);
             self.circle(scene, space, row, seat);
             self.note(scene, space, row, seat);
         }
@@ -188,13 +188,17 @@ impl Drawing<'_> {
         let mut clients = self.rows.clients.iter();
         let client = clients.find(|it| it.acts || it.request.is_some());
         let Some((client, apex)) = client.zip(self.layout.seats.first()) else { return };
-        let frame = Rect { right: self.layout.disc(apex).left, ..self.layout.sheets[0].rect };
+        let mut frame = Rect { right: self.layout.disc(apex).left, ..self.layout.sheets[0].rect };
         let painter = Painter { theme: self.theme.heading(), ..self.painter };
-        tall_client(painter, scene, self.rows, self.hints, client, frame);
+        let frames = ClientFrames::tall(
+            &self.theme,
+            frame.take_top(self.theme.px(ClientFrames::TALL_HEIGHT)),
+        );
+        frames.draw(&painter, scene, Bubble { rows: self.rows, client });
 
         if let Some(wire) = client.member.and_then(|it| self.client_wire(scene, client.id, it)) {
             let wire = Element::path(ElementKind::Thread.shared(), wire.path(), Style::Faint);
-            scene.add(wire.hue(if client.id == TERMINAL { Hue::You } else { Hue::Ink }));
+            scene.add(wire.hue(ClientFigure::of(client).hue()));
         }
     }
 
@@ -212,45 +216,27 @@ impl Drawing<'_> {
         Some(Polyline::straight(start, self.rim(seat, start)))
     }
 
-    /// Draws the last entries. All cards have the same columns, so a log that is behind has empty places.
-    pub(super) fn last_entries(&self, scene: &mut Scene, row: &Row, card: &CardFrame) {
-        let (rows, member, Ok(log)) = (self.rows, row.member.id, &row.log) else { return };
-        let painter = Painter { theme: self.theme.heading(), ..self.painter };
-        let columns = rows.indexes.iter().enumerate();
-        let columns =
-            Vec::from_iter(columns.filter(|(at, it)| !it.is_fold() && !rows.is_housekeeping(*at)));
-        let last = &columns[columns.len().saturating_sub(TILES)..];
+    /// Numbers the columns of the upper card, and outlines an entry because of which a vote is refused.
+    fn column_marks(&self, scene: &mut Scene, seat: &Seat) {
+        let (rows, member) = (self.rows, seat.member);
+        let Some(card) = self.layout.cards.get(&member).filter(|_| !rows.omitted.log) else {
+            return;
+        };
+        let edges = self.edges(card);
+        let scale = Scale::new(&rows.indexes, 1, card.log).with_edges(&edges);
 
-        for (place, (position, column)) in last.iter().enumerate() {
-            let (index, rect) = (column.to as Index, card.log.column(place, TILES));
-            let (rect, shape) = (self.painter.in_column(rect), Shape::Box(rect.height() / 5));
-            let detail = |layer, name: &str| {
-                ElementKind::Detail { layer, name: name.into(), nth: index as usize }.of(member)
-            };
-            let cell = log.cells.iter().find(|cell| cell.piece.column == *position);
-            if let Some((entry, safety)) = cell.and_then(|it| Some((it.entry.as_ref()?, it.safety)))
-            {
-                let lines = painter.tile_lines(entry, false, rect.width());
-                let mut tile = painter.cell_with(rows, row, (entry, safety), lines, rect);
-                // its message has already crossed the ring
-                (tile.origin, tile.control) = (Origin::InPlace, Control::None);
-                // blue dashes would hide the term
-                if tile.hue.is_yours() && safety != Safety::Committed {
-                    tile.hue = Hue::Term(entry.term);
-                }
-                if row.member.role == Role::Crashed {
-                    tile.classes += " faded";
-                }
-                scene.add(tile);
-            } else if index > log.last && index <= log.last + log.behind {
-                let id = detail(Layer::Elements, "missing");
-                let hole = Element::new(id, rect, shape.clone(), Style::Dashed).hue(Hue::Grey);
-                scene.add(hole.beat(Beat::Commit));
+        for (position, column) in rows.indexes.iter().enumerate() {
+            let (index, rect) =
+                (column.to as Index, self.painter.in_column(scale.column(position, card.log)));
+            if rect.width() <= 0 {
+                continue;
             }
-
             if self.is_reason_to_refuse(member, index) {
-                let id = detail(Layer::Badges, "reason");
-                scene.add(Element::new(id, rect, shape, Style::Heavy).hue(Hue::Alarm));
+                let id = detail_id(Layer::Badges, "reason", index as usize).of(member);
+                scene.add(
+                    Element::new(id, rect, Shape::Box(rect.height() / 5), Style::Heavy)
+                        .hue(Hue::Alarm),
+                );
             }
             if !rows.omitted.indexes && self.layout.seats[0].member == member {
                 scene.add(self.index_label(member, index, card.rect.with_x_of(rect)));
@@ -303,18 +289,16 @@ impl Drawing<'_> {
         if scene.elements.iter().any(|it| it.flight().is_some() && !it.captions.is_empty()) {
             return;
         }
-        let theme = self.theme.enlarged();
+        let painter = self.painter.with_theme(self.theme.enlarged());
         for (candidate, voter, has_arrived) in self.refusals() {
             let ends = self.seat(candidate.member.id).zip(self.seat(voter.member.id));
             let (true, Some((to, from))) = (has_arrived, ends) else { continue };
             let Point { x, y } = self.line(to, from).at(REFUSAL_AT).round();
-            let text = Text::words(self.painter.words.ring.phrase(Phrase::No)).bold();
-            let rect = Rect::around(x, y, theme.width(&text) + 2 * theme.dot, theme.button_height);
-            let nth = to.member.0 as usize;
-            let id = ElementKind::Detail { layer: Layer::Badges, name: "no".into(), nth };
+            let text = Text::words(self.painter.words.ring.phrase(Phrase::No));
+            let id = detail_id(Layer::Badges, "no", to.member.0 as usize).of(from.member);
             let heading = Point { x: to.center.x - x, y: to.center.y - y };
-            let no = theme.tile(id.of(from.member), &[text.tone(Tone::Hue)], Style::Outlined, rect);
-            scene.add(no.shape(Shape::Pill { heading }).hue(Hue::Alarm).classes("packet"));
+            let no = Cargo { text, is_answer: true, heading }.element(&painter, id, 0);
+            scene.add(Element { rect: no.rect.translate(Point { x, y }), ..no.hue(Hue::Alarm) });
         }
     }
 
@@ -341,7 +325,7 @@ impl Drawing<'_> {
     }
 
     /// Writes one thing at a member: its tally or its read index, or else its trouble, or else its term.
-    fn note(&self, scene: &mut Scene, space: &mut FreeSpace, row: &Row, seat: &Seat) {
+    fn note(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {
         let (words, view) = (self.painter.words, &row.member);
         let (frame, anchor) = self.note_frame(seat);
         let theme =

@@ -17,7 +17,10 @@ use crate::{
         Theme, Tone,
     },
     text::Words,
-    widgets::{MARK_SIZE, Mark, Painter, detail_id, member::timer},
+    widgets::{
+        Member, Painter, detail_id,
+        member::{MARK_SIZE, Mark},
+    },
 };
 use account::{cluster::frame::Role, survey::is_cut_off};
 pub use layout::height;
@@ -109,8 +112,7 @@ impl Figure<'_> {
             scene.add(large.label(id, &name, frames.name, anchor));
 
             let has_terms = !self.rows.omitted.terms;
-            let ceiling = if is_column { frames.seats } else { frames.rect };
-            self.seat(scene, &having(role), frames.seats, ceiling, has_terms);
+            self.seat(scene, &having(role), frames.seats, has_terms);
         }
 
         let (down, mut frame) = (having(Role::Crashed), self.layout.down);
@@ -121,19 +123,12 @@ impl Figure<'_> {
             let id = detail_id(Layer::Elements, "role", ROLES.len()).shared();
             let line = frame.take_bottom(theme.line_height);
             scene.add(theme.label(id, &name, line, Anchor::Middle));
-            self.seat(scene, &down, frame.shrink_x(theme.stroke), frame, false);
+            self.seat(scene, &down, frame.shrink_x(theme.stroke), false);
         }
     }
 
-    /// Draws members as large as a frame allows. A crown stays below the top of `ceiling`.
-    fn seat(
-        &self,
-        scene: &mut Scene,
-        members: &[&Row],
-        frame: Rect,
-        ceiling: Rect,
-        has_terms: bool,
-    ) {
+    /// Draws members as large as a frame allows.
+    fn seat(&self, scene: &mut Scene, members: &[&Row], frame: Rect, has_terms: bool) {
         let (painter, theme) = (&self.painter, &self.painter.theme);
         let small = theme.with_type_size(theme.type_size - theme.stroke);
         let note = if has_terms { small.line_height } else { 0 };
@@ -143,8 +138,8 @@ impl Figure<'_> {
             let diameter = place.height() - note;
             let circle = Rect { bottom: place.bottom - note, ..place }.at_most(diameter, diameter);
             let circle = circle.expand(-theme.stroke);
-            painter.marked_member(scene, (self.rows, row), &self.marks(row), circle, ceiling);
-            scene.elements.extend(timer(view, circle.expand(theme.stroke), Style::Line));
+            Member { marks: self.marks(row), ..Member::button(painter.words, row) }
+                .draw(painter, scene, circle);
 
             if has_terms {
                 let term = Text::words(painter.words.inside.term(view.term));
@@ -165,9 +160,13 @@ impl Figure<'_> {
     /// Explains the marks that some member has.
     fn legend(&self, scene: &mut Scene, seated: &[&Row]) {
         let theme = self.painter.theme.with_type_size(self.painter.theme.type_size - 2);
-        let is_used = |mark: &Mark| seated.iter().any(|row| self.marks(row).contains(mark));
+        let is_used = |mark: &Mark| {
+            seated.iter().any(|row| {
+                self.marks(row).contains(mark) || row.member.paused && *mark == Mark::Paused
+            })
+        };
         for (mark, mut frame) in Mark::ALL.into_iter().filter(is_used).zip(self.layout.legend) {
-            mark.draw(scene, None, frame.take_left(MARK_SIZE).center());
+            mark.draw(scene, None, 0, frame.take_left(MARK_SIZE).center());
             frame.take_left(theme.gap);
             let name = theme.fit([mark.name(self.painter.words)], frame.width());
             let id = detail_id(Layer::Elements, "legend", mark as usize).shared();

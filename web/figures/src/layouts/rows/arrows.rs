@@ -4,9 +4,10 @@ use super::Drawing;
 use crate::{
     read::request::{Progress, Request, Wait},
     scene::{
-        Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Layer, Origin, Point, Rect,
-        Scene, Shape, Style, Text,
+        Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Origin, Point, Rect, Scene,
+        Shape, Style, Text,
     },
+    widgets::FreeSpace,
 };
 use account::cluster::{frame::Role, message::Class};
 use engine::{
@@ -29,7 +30,7 @@ impl Drawing<'_> {
             let inwards = (rivals * self.theme.margin).min(to.circle.height() / 2);
             arc = CubicBezier::via_x(
                 arc.from,
-                arc.controls[0].x - inwards,
+                arc.controls[0].x + inwards,
                 Point { y: arc.to.y + inwards * (arc.from.y - arc.to.y).signum(), ..arc.to },
             );
 
@@ -49,17 +50,18 @@ impl Drawing<'_> {
         let Some((script, text)) = self.rows.script.as_ref().zip(self.step_message()) else {
             return;
         };
-        let gutter = self.columns.gutter;
-        let frame =
-            Rect::between(gutter.left - self.theme.margin, gutter.right, y, self.theme.chip_height);
+        let gutter = self.sizes.gutter;
+        let frame = Rect::between(
+            (gutter.left - self.theme.tile_height).max(0),
+            gutter.right - self.theme.padding,
+            y,
+            self.theme.chip_height,
+        );
         let text = self.theme.fit([text], frame.width() - self.theme.stroke);
         let id = Inner::Errand(script.done).of(sender);
-        let chip = self.theme.chip(id, text, Style::Solid, frame, Anchor::Middle);
+        let chip = self.theme.chip(id, text, Style::Solid, frame, Anchor::End);
 
-        let is_free = !scene
-            .elements
-            .iter()
-            .any(|it| it.id.kind.layer() >= Layer::Frames && it.rect.intersects(chip.rect));
+        let is_free = FreeSpace::in_scene(scene).is_free(chip.rect);
         if is_free && !chip.captions.is_empty() {
             scene.add(
                 chip.shape(Shape::Round)

@@ -4,8 +4,8 @@ use super::Drawing;
 use crate::{
     gesture::{Gesture, Target, Verb},
     handles::{HandleBuilder, SCISSORS, Socket, pill, sign},
-    options::{Half, HandleVisibility},
-    scene::{Element, HandleId, Point, Rect, Scene, Style, Text},
+    options::HandleVisibility,
+    scene::{Anchor, HandleId, Point, Rect, Scene, Style, Text},
 };
 
 impl Drawing<'_> {
@@ -15,21 +15,8 @@ impl Drawing<'_> {
             self.seam(scene, handles, position);
         }
 
-        if handles.visibility == HandleVisibility::Shown {
-            let plugged = handles.endpoint.and_then(|member| self.layout.row(member));
-            if let Some((prompt, row)) = self.hints.prompt.zip(plugged) {
-                scene.add(Element::cable(
-                    HandleId::Cord.shared(),
-                    prompt,
-                    row.circle.left_center(),
-                    Style::Line,
-                ));
-            }
-            // in a figure, those handles only have room above revisions
-            let has_revisions = !self.rows.omitted.revisions && !self.rows.revisions.is_empty();
-            if self.columns.shows(Half::Store) && (has_revisions || !self.hints.is_figure) {
-                self.store_handles(scene, handles);
-            }
+        if handles.visibility == HandleVisibility::Shown && !self.rows.omitted.revisions {
+            self.store_handles(scene, handles);
         }
         handles.subjects(scene);
     }
@@ -37,7 +24,7 @@ impl Drawing<'_> {
     /// Lets the members and the plug be dragged. The targets that aren't rows lie on the header.
     fn member_handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
         let mut cut_off =
-            Rect { left: self.columns.log.left, ..self.layout.titles.union(self.layout.axes) };
+            Rect { left: self.sizes.log.left, ..self.sizes.titles.union(self.sizes.axes) };
         let remove = cut_off.take_right(cut_off.width() / 2);
         let sides = self.rows.network.sheets.iter().map(|sheet| sheet.members[0]);
         let sides: Vec<_> = sides.zip(self.layout.sheets.iter().copied()).collect();
@@ -78,8 +65,8 @@ impl Drawing<'_> {
         if sides.side_of(below.member).is_some()
             && let Some(commands) = sides.cut(&Vec::from_iter(upper.map(|row| row.member)))
         {
-            let x = self.columns.gutter.center_x().max(self.theme.button_height / 2);
-            let center = Point { x, y: below.whole.top };
+            let x = (self.sizes.gutter.right - self.theme.margin).max(self.theme.button_height / 2);
+            let center = Point { x, y: above.card.bottom.midpoint(below.card.top) };
             let scissors = sign(id, center, self.theme.button_height, SCISSORS).classes("scissors");
             handles.button(
                 scene,
@@ -90,18 +77,31 @@ impl Drawing<'_> {
         }
     }
 
+    /// Returns the place of the button that closes a tear.
+    fn reconnect_frame(&self, tear: Rect) -> Rect {
+        let theme = &self.theme;
+        let width =
+            theme.width(&Text::words(self.painter.words.stage.mend).bold()) + 2 * theme.padding;
+        tear.shrink_x(theme.stroke).align(width, theme.button_height, Anchor::End)
+    }
+
     fn store_handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
-        if self.rows.revisions.is_empty() {
+        if self.rows.revisions.is_empty() && !self.hints.has_clients {
             let name = self.painter.words.handles.add_key;
             let button = pill(
                 HandleId::Offer(Verb::Put).shared(),
-                self.revisions.span(self.layout.axes).center(),
+                self.layout
+                    .rows
+                    .first()
+                    .map_or(self.sizes.axes, |row| row.card)
+                    .with_x_of(self.sizes.store)
+                    .center(),
                 name,
             );
             handles.button(scene, button, name, Gesture::Send(Verb::Put, None));
         }
 
-        let line = self.layout.titles.with_x_of(self.columns.store);
+        let line = self.sizes.titles.with_x_of(self.sizes.store);
         self.painter.revision_handle(
             scene,
             handles,

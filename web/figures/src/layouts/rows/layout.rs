@@ -1,346 +1,274 @@
-//! Places the rows: first the columns, which only depend on the width, and then each row at the
-//! highest level of detail that fits. `docs/layout.svg` shows the names of the boxes.
+//! The measures of the rows. They only depend on the stage, on the number of members and keys, and on what a lesson leaves
+//! out, so the rows hold still while a step plays.
 
-use super::plan::{Detail, Plan, choose_plan};
 use crate::{
-    layouts::{FormFactor, LayoutHints},
-    options::Half,
-    read::{Capacity, Rows},
-    scene::{Anchor, Em, Flex, Point, Rect, Scale, Theme},
-    widgets::{FOLD_WIDTH, INTERNAL_WIDTH},
+    layouts::LayoutHints,
+    omitted::Omitted,
+    read::{Capacity, Row, Rows},
+    scene::{Em, Point, Rect, Theme},
 };
-use engine::base::MachineId;
+use engine::base::{MachineId, stable_sort::Order};
 
-const MEMBER_WIDTH: Em = Em(5.8);
-const NARROW_MEMBER_WIDTH: Em = Em(3.9);
-const GUTTER_WIDTH: Em = Em(4.8);
-const NARROW_GUTTER_WIDTH: Em = Em(3.0);
-/// How the log and the store share the rest of the width.
-const LOG_SHARE: i32 = 13;
-const WIDE_LOG_SHARE: i32 = 19;
-const STORE_SHARE: i32 = 15;
-/// The room for the newest revision, which has the present values.
-const PRESENT_WIDTH: Em = Em(6.6);
-const GROWN_PRESENT_WIDTH: Em = Em(4.6);
-const LONG_PRESENT_WIDTH: Em = Em(10.0);
-const MIN_STORE_FOR_LONG_VALUES: Em = Em(30.0);
-const SHORT_REVISION_WIDTH: Em = Em(4.0);
-/// From this many keys on, a value seldom has the next change of its key right beside it.
-const MANY_KEYS: usize = 3;
-const REVISION_WIDTH_OF_MANY_KEYS: Em = Em(2.95);
-const SMALL_CIRCLE: Em = Em(2.3);
-/// How the rows share the spare height. A tear has a share of 1.
-const FULL_ROW_SHARE: i32 = 4;
-const THIN_ROW_SHARE: i32 = 2;
+/// What's followed needs a column between two folds.
+pub(super) const MIN_COLUMNS: usize = 3;
+const MAX_COLUMNS: usize = 12;
+/// On a narrower stage, the clients stand above the members.
+pub(super) const BESIDE_WIDTH: Em = Em(46.0);
+const MAX_HEIGHT: Em = Em(33.8);
+const MAX_PHONE_HEIGHT: Em = Em(32.3);
+/// From one row to the next: what a figure asks for, and what a higher stage gives it.
+const PITCH: Em = Em(6.3);
+const PHONE_PITCH: Em = Em(5.8);
+const MAX_PITCH: Em = Em(7.3);
+/// Each further key adds this much, up to a number of keys.
+const KEY_PITCH: Em = Em(2.6);
+const MAX_HIGH_KEYS: usize = 3;
+/// Tiles shrink with the pitch, but below this size the room between them goes first.
+const SMALL_TILE: Em = Em(2.2);
+const MAX_TILE: Em = Em(3.7);
+/// The most room between two cards.
+const MAX_CARD_GAP: Em = Em(1.7);
+/// All tears share this height.
+const TEAR_HEIGHT: Em = Em(1.3);
+/// The line of the titles, and that of the numbers.
+const TITLE_HEIGHT: Em = Em(1.7);
+const NUMBER_HEIGHT: Em = Em(1.5);
+pub(super) const CLIENTS_WIDTH: Em = Em(11.0);
+pub(super) const CLIENTS_HEIGHT: Em = Em(3.8);
+/// Messages pass to the left of the circles. Beside clients, their words can also use the room between those.
+const GUTTER_WIDTH: Em = Em(6.4);
+const GUTTER_BESIDE_CLIENTS: Em = Em(4.4);
+const PHONE_GUTTER_WIDTH: Em = Em(1.3);
+/// A card of this width keeps room for notes after its log.
+const NOTED_CARD_WIDTH: Em = Em(55.0);
+const NOTES_WIDTH: Em = Em(7.5);
+/// The store's part of a card, with and without its revisions.
+const HISTORY_PERCENT: i32 = 46;
+const PRESENT_PERCENT: i32 = 36;
+/// The room that a long value needs, and that the keys' names and the word after a band take.
+const LONG_VALUE_WIDTH: Em = Em(6.0);
+const STORE_MARGINS: Em = Em(5.0);
+/// Without numbers, the folds of etcd's own entries take no room.
+const HIDDEN_FOLDS: usize = 3;
 
-/// What all rows have at the same place, from left to right.
-pub struct Columns {
-    pub form_factor: FormFactor,
-    pub capacity: Capacity,
-    pub(super) member: Rect,
-    /// Messages pass here, and notes stand here.
-    pub(super) gutter: Rect,
-    /// On a narrow stage, these two are the same.
-    pub(super) log: Rect,
-    pub(super) store: Rect,
-    pub(super) present_width: i32,
+/// Returns the height of the stage that a figure of so many members asks for.
+pub fn figure_height(theme: &Theme, members: usize, omitted: Omitted, width: i32) -> i32 {
+    let is_phone = width < theme.px(BESIDE_WIDTH);
+    let (pitch, most) =
+        if is_phone { (PHONE_PITCH, MAX_PHONE_HEIGHT) } else { (PITCH, MAX_HEIGHT) };
+    let header = header_height(theme, omitted, is_phone && omitted.shows_any_client());
+    (header + theme.px(pitch) * members.max(1) as i32 + theme.px(TEAR_HEIGHT)).min(theme.px(most))
 }
 
-#[derive(Clone, Copy, PartialEq)]
-enum ColumnName {
-    Member,
-    Gutter,
-    Log,
-    Store,
+/// Returns the height of all that is above the first row.
+fn header_height(theme: &Theme, omitted: Omitted, has_clients_above: bool) -> i32 {
+    // beside the rows, your bubble needs some room above the first one
+    let clients = if has_clients_above { theme.px(CLIENTS_HEIGHT) } else { theme.gap };
+    clients + theme.px(TITLE_HEIGHT) + numbers_height(theme, omitted)
 }
 
-impl Columns {
-    pub fn new(hints: &LayoutHints) -> Columns {
-        let theme = &hints.theme;
-        let form_factor = hints.form_factor(Half::Log);
-        let fixed = |name, width| Flex::leaf(name).width(theme.px(width));
-        let boxes = match form_factor {
-            FormFactor::Wide => vec![
-                fixed(ColumnName::Member, MEMBER_WIDTH),
-                fixed(ColumnName::Gutter, GUTTER_WIDTH),
-                Flex::leaf(ColumnName::Log).grow(if hints.omitted.revisions {
-                    WIDE_LOG_SHARE
-                } else {
-                    LOG_SHARE
-                }),
-                Flex::space().width(if hints.has_grown() {
-                    2 * theme.margin
-                } else {
-                    theme.padding
-                }),
-                Flex::leaf(ColumnName::Store).grow(STORE_SHARE),
-                Flex::space().width(theme.padding),
-            ],
-            FormFactor::Narrow(_) => vec![
-                fixed(ColumnName::Member, NARROW_MEMBER_WIDTH),
-                fixed(ColumnName::Gutter, NARROW_GUTTER_WIDTH),
-                Flex::leaf(ColumnName::Log).grow(1),
-                Flex::space().width(theme.gap),
-            ],
-        };
-        let frames = Flex::row(boxes).place(hints.stage);
-        let log = frames.of(ColumnName::Log);
-        let store = frames.get(ColumnName::Store).unwrap_or(log);
+fn numbers_height(theme: &Theme, omitted: Omitted) -> i32 {
+    if omitted.indexes && omitted.revisions { 0 } else { theme.px(NUMBER_HEIGHT) }
+}
 
-        // long keys have already taken the room that long values would get
-        let has_room = form_factor == FormFactor::Wide
-            && !hints.has_long_keys
-            && store.width() >= theme.px(MIN_STORE_FOR_LONG_VALUES);
-        let present_width = theme.px(if hints.has_long_values && has_room {
-            LONG_PRESENT_WIDTH
-        } else if hints.has_grown() {
-            GROWN_PRESENT_WIDTH
-        } else {
-            PRESENT_WIDTH
-        });
-        let past_width = hints.beside_keys(theme, store).width() - present_width;
-        let revision_width = if hints.key_count >= MANY_KEYS {
-            REVISION_WIDTH_OF_MANY_KEYS
-        } else if hints.has_long_keys || hints.has_long_values {
-            hints.entry_width()
-        } else {
-            SHORT_REVISION_WIDTH
+#[derive(Clone, Copy)]
+pub(super) struct Sizes {
+    pub is_phone: bool,
+    /// The type of names and values, and that of all other words.
+    pub large: Theme,
+    pub small: Theme,
+    /// The side of a square entry, the height of its card, and the distance to the next one.
+    pub tile: i32,
+    pub card_height: i32,
+    pub pitch: i32,
+    pub clients: Rect,
+    pub gutter: Rect,
+    pub log: Rect,
+    pub store: Rect,
+    pub titles: Rect,
+    pub axes: Rect,
+    circles: Rect,
+    tear_height: i32,
+}
+
+impl Sizes {
+    /// `keys` is the number of keys that want a line.
+    pub fn new(hints: &LayoutHints, members: usize, keys: usize) -> Sizes {
+        let (theme, omitted, members) = (&hints.theme, hints.omitted, members.max(1) as i32);
+        let is_phone = hints.stage.width() < theme.px(BESIDE_WIDTH);
+        let header = header_height(theme, omitted, is_phone && hints.has_clients);
+        let tear_height = theme.px(TEAR_HEIGHT);
+        let more_keys = if omitted.store { 0 } else { keys.clamp(1, MAX_HIGH_KEYS) as i32 - 1 };
+        let most = theme.px(if is_phone { PHONE_PITCH } else { MAX_PITCH })
+            + more_keys * theme.px(KEY_PITCH);
+        let pitch = most.min((hints.stage.height() - header - tear_height) / members);
+        let largest = theme.px(if is_phone { PHONE_PITCH } else { PITCH }) * 4 / 7;
+        let largest =
+            if is_phone || pitch <= theme.px(PITCH) { largest } else { theme.px(MAX_TILE) };
+        let tile =
+            (pitch * 4 / 7).min(largest).max(theme.px(SMALL_TILE).min(pitch - theme.padding));
+
+        // on a higher stage, it stands in the middle
+        let mut rest = hints.stage.with_height(header + pitch * members + tear_height);
+        let (clients, gutter) = match (hints.has_clients, is_phone) {
+            (true, true) => (rest.take_top(theme.px(CLIENTS_HEIGHT)), PHONE_GUTTER_WIDTH),
+            (true, false) => {
+                rest.take_top(theme.gap);
+                (
+                    Rect { right: rest.take_left(theme.px(CLIENTS_WIDTH)).right, ..hints.stage },
+                    GUTTER_BESIDE_CLIENTS,
+                )
+            }
+            (false, _) => (
+                rest.take_top(theme.gap).take_left(0),
+                if is_phone { PHONE_GUTTER_WIDTH } else { GUTTER_WIDTH },
+            ),
         };
-        let capacity = Capacity {
-            indexes: hints.columns(theme, log.width() - theme.px(FOLD_WIDTH), hints.entry_width()),
-            revisions: hints.columns(theme, past_width, revision_width),
-            fold_step: hints.fold_step(),
-            has_one_key: false,
+        let titles = rest.take_top(theme.px(TITLE_HEIGHT));
+        let axes = rest.take_top(numbers_height(theme, omitted));
+        let gutter = rest.take_left(theme.px(gutter));
+        let circles = rest.take_left(if is_phone { tile } else { tile * 8 / 7 });
+
+        let mut log = rest.shrink_x(if is_phone { theme.gap } else { theme.margin });
+        let percent = match omitted {
+            Omitted { store: true, .. } => 0,
+            Omitted { log: true, .. } => 100,
+            Omitted { revisions: true, .. } => PRESENT_PERCENT,
+            Omitted { .. } => HISTORY_PERCENT,
         };
-        Columns {
-            form_factor,
-            capacity,
-            present_width,
-            member: frames.of(ColumnName::Member),
-            gutter: frames.of(ColumnName::Gutter),
+        let has_notes = log.width() >= theme.px(NOTED_CARD_WIDTH) && !omitted.details;
+        let store = log.take_right(log.width() * percent / 100);
+        let gap = if has_notes {
+            theme.px(NOTES_WIDTH)
+        } else if is_phone {
+            theme.gap
+        } else {
+            theme.margin
+        };
+        log.take_right(log.width().min(gap));
+        Sizes {
+            is_phone,
+            large: theme.with_type_size(tile * 3 / 8),
+            small: theme.with_type_size(if is_phone {
+                0
+            } else {
+                (tile / 3).min(theme.type_size + 2)
+            }),
+            tile,
+            card_height: pitch - ((pitch - tile) / 2).min(theme.px(MAX_CARD_GAP)),
+            pitch,
+            clients,
+            gutter,
             log,
             store,
+            titles,
+            axes,
+            circles,
+            tear_height,
         }
     }
 
-    pub(super) fn index_scale<'a>(&self, rows: &'a Rows, hints: &LayoutHints) -> Option<Scale<'a>> {
-        let scale = Scale::new(
-            &rows.indexes,
-            hints.reserved(rows.index_count, self.capacity.indexes),
-            self.log,
-        );
-        let scale = scale.with_fold_width(hints.theme.px(FOLD_WIDTH));
-        self.shows(Half::Log)
-            .then(|| scale.with_internal_width(hints.theme.px(INTERNAL_WIDTH), hints.is_guided))
+    /// Estimates how many columns fit. Each axis begins with a fold.
+    pub fn capacity(&self, hints: &LayoutHints) -> Capacity {
+        let theme = &hints.theme;
+        let long = if hints.has_long_values { theme.px(LONG_VALUE_WIDTH) } else { 0 };
+        let count = |room: i32, width: i32, folds: usize| {
+            ((room.max(0) / width.max(long).max(1)) as usize + folds)
+                .clamp(MIN_COLUMNS, MAX_COLUMNS)
+        };
+        let (log, folds) = if hints.omitted.indexes || hints.omitted.housekeeping {
+            (self.log.width(), HIDDEN_FOLDS)
+        } else {
+            (self.log.width() - self.tile, 1)
+        };
+        let indexes = count(log, self.tile + self.small.gap, folds);
+        Capacity {
+            // there may be a hidden column between any two entries
+            indexes: if hints.omitted.housekeeping { 2 * indexes } else { indexes },
+            revisions: count(
+                self.store.width() - theme.px(STORE_MARGINS) - self.tile / 2,
+                self.tile,
+                1,
+            ),
+            fold_step: 1,
+            has_one_key: false,
+        }
     }
-
-    pub(super) fn revision_scale<'a>(&self, rows: &'a Rows, hints: &LayoutHints) -> Scale<'a> {
-        let frame = hints.beside_keys(&hints.theme, self.store);
-        Scale::new(
-            &rows.revisions,
-            hints.reserved(rows.revision_count, self.capacity.revisions),
-            frame,
-        )
-        .with_last_width(self.present_width)
-    }
-
-    /// Returns true if every row has this half.
-    pub(super) fn shows(&self, half: Half) -> bool {
-        [FormFactor::Wide, FormFactor::Narrow(half)].contains(&self.form_factor)
-    }
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum Slot {
-    Titles,
-    Axes,
-    Sheet(usize),
-    Row(MachineId),
-    Requests(MachineId),
-    Entries(MachineId),
-    Captions(MachineId),
 }
 
 /// The frames, from top to bottom.
-#[derive(PartialEq, Eq, Debug)]
-pub struct Layout {
-    pub(super) titles: Rect,
-    pub(super) axes: Rect,
+pub(super) struct Layout {
     /// One for each side of the network, with a tear between them.
-    pub(super) sheets: Vec<Rect>,
-    pub(super) rows: Vec<RowFrames>,
+    pub sheets: Vec<Rect>,
+    pub rows: Vec<RowFrames>,
 }
 
-#[derive(PartialEq, Eq, Debug)]
 pub(super) struct RowFrames {
     pub member: MachineId,
     /// Counted from the top.
     pub sheet: usize,
-    pub detail: Detail,
     pub whole: Rect,
     pub circle: Rect,
-    pub requests: Option<Rect>,
+    pub card: Rect,
     pub entries: Rect,
-    pub captions: Option<Rect>,
 }
 
 impl Layout {
-    pub fn new(rows: &Rows, columns: &Columns, hints: &LayoutHints) -> Layout {
-        let plan = choose_plan(rows, columns, hints);
-        let frames = tree(&plan, hints).place(hints.stage);
+    pub fn new(sizes: &Sizes, rows: &Rows) -> Layout {
+        let mut layout = Layout { sheets: Vec::new(), rows: Vec::new() };
+        let tear_height = sizes.tear_height / (rows.network.sheets.len() as i32 - 1).max(1);
+        let mut rest = sizes.axes.below(0);
 
-        let mut layout = Layout {
-            titles: frames.of(Slot::Titles),
-            axes: frames.of(Slot::Axes),
-            sheets: Vec::new(),
-            rows: Vec::new(),
-        };
-        for (sheet, rows) in plan.into_iter().enumerate() {
-            layout.sheets.push(frames.of(Slot::Sheet(sheet)));
-            for (member, detail) in rows {
-                let (whole, entries) =
-                    (frames.of(Slot::Row(member)), frames.of(Slot::Entries(member)));
-                layout.rows.push(RowFrames {
-                    member,
-                    sheet,
-                    detail,
-                    whole,
-                    circle: circle(detail, whole, entries, columns, &hints.theme),
-                    requests: frames.get(Slot::Requests(member)),
-                    entries,
-                    captions: frames.get(Slot::Captions(member)),
-                });
+        for (sheet, side) in rows.network.sheets.iter().enumerate() {
+            let top = rest.top;
+            for member in in_order(rows, &side.members) {
+                let whole = rest.take_top(sizes.pitch);
+                let card = Rect {
+                    left: sizes.circles.center_x(),
+                    right: whole.right - sizes.small.stroke,
+                    top: whole.top,
+                    bottom: whole.top + sizes.card_height,
+                };
+                let center = Point { x: card.left, y: card.center_y() };
+                let (circle, entries) =
+                    (Rect::square(center, sizes.circles.width()), card.with_height(sizes.tile));
+                layout.rows.push(RowFrames { member, sheet, whole, circle, card, entries });
             }
+            layout.sheets.push(Rect { top, bottom: rest.top, ..rest });
+            rest.take_top(tear_height);
         }
         layout
     }
 
-    pub(super) fn bottom(&self) -> i32 {
-        self.sheets.last().map_or(0, |sheet| sheet.bottom)
+    pub fn bottom(&self) -> i32 {
+        self.rows.last().map_or(0, |row| row.card.bottom)
     }
 
-    pub(super) fn row(&self, member: MachineId) -> Option<&RowFrames> {
+    pub fn row(&self, member: MachineId) -> Option<&RowFrames> {
         self.rows.iter().find(|row| row.member == member)
     }
 
-    /// Returns the gap below a sheet, if another one follows.
-    pub(super) fn tear_below(&self, sheet: usize) -> Option<Rect> {
-        let next = self.sheets.get(sheet + 1)?;
-        Some(Rect { top: self.sheets[sheet].bottom, bottom: next.top, ..*next })
-    }
-
-    /// Returns the first tear on the way from one row to another.
-    pub(super) fn tear_between(&self, from: &RowFrames, to: &RowFrames) -> Option<Rect> {
+    /// Returns the gap between two cards that has the first tear on the way from one row to another.
+    pub fn tear_between(&self, from: &RowFrames, to: &RowFrames) -> Option<Rect> {
         if from.sheet == to.sheet {
             return None;
         }
-        self.tear_below(if from.sheet < to.sheet { from.sheet } else { from.sheet - 1 })
+        let above = if from.sheet < to.sheet { from.sheet } else { from.sheet - 1 };
+        let last = self.rows.iter().rfind(|row| row.sheet == above)?;
+        let next = self.sheets.get(above + 1)?;
+        Some(Rect { top: last.card.bottom, bottom: next.top, ..*next })
     }
 }
 
-pub(super) fn min_height(plan: &Plan, hints: &LayoutHints) -> i32 {
-    tree(plan, hints).min_height()
-}
-
-/// Returns true if there's room for so many compact rows, even once the network is cut.
-pub fn fits(hints: &LayoutHints, members: usize) -> bool {
-    let rows = (1..=members as u64).map(|id| (MachineId(id), Detail::Compact));
-    min_height(&vec![rows.collect(), Vec::new()], hints) <= hints.stage.height()
-}
-
-fn tree(plan: &Plan, hints: &LayoutHints) -> Flex<Slot> {
-    let theme = &hints.theme;
-    // on a narrow stage, the switch between the halves needs the axes' room
-    let has_axes = !(hints.omitted.indexes && hints.omitted.revisions)
-        || hints.form_factor(Half::Log) != FormFactor::Wide;
-    let mut boxes = vec![
-        Flex::leaf(Slot::Titles).height(theme.chip_height),
-        Flex::space().height(theme.stroke),
-        Flex::leaf(Slot::Axes).height(if has_axes { theme.axis_height() } else { 0 }),
-    ];
-    let share = |detail: Detail| if detail.is_thin() { THIN_ROW_SHARE } else { FULL_ROW_SHARE };
-
-    for (sheet, rows) in plan.iter().enumerate() {
-        if sheet > 0 {
-            boxes.push(Flex::space().height(theme.button_height + theme.stroke).grow(1));
-        }
-        let shares = rows.iter().map(|(_, detail)| share(*detail)).sum();
-        let rows = rows
-            .iter()
-            .map(|&(member, detail)| row_tree(member, detail, hints).grow(share(detail)));
-        boxes.push(Flex::column(rows.collect()).named(Slot::Sheet(sheet)).grow(shares));
-    }
-    Flex::column(boxes)
-}
-
-fn row_tree(member: MachineId, detail: Detail, hints: &LayoutHints) -> Flex<Slot> {
-    let theme = &hints.theme;
-    let space = |height| Flex::space().height(height);
-    let requests = |height| Flex::leaf(Slot::Requests(member)).height(height);
-    let entries = |height| Flex::leaf(Slot::Entries(member)).height(height);
-    let thin = theme.line_height + theme.gap;
-    let lines = match detail {
-        Detail::Full => vec![
-            space(theme.padding),
-            requests(theme.request_height),
-            space(theme.padding),
-            entries(theme.tile_height),
-            space(theme.gap + theme.stroke),
-            Flex::leaf(Slot::Captions(member)).height(thin),
-        ],
-        // without indexes, a log has no captions, and the only key goes without saying
-        Detail::Compact if hints.omitted.indexes => vec![
-            space(theme.gap),
-            requests(theme.button_height + theme.stroke),
-            space(theme.padding),
-            entries(if hints.key_count <= 1 {
-                theme.button_height + theme.padding
-            } else {
-                theme.tile_height
-            }),
-            space(theme.margin + theme.gap),
-        ],
-        Detail::Compact => vec![
-            space(theme.stroke),
-            requests(theme.button_height),
-            space(theme.gap),
-            entries(2 * theme.line_height + theme.stroke),
-            space(theme.gap + theme.stroke),
-            Flex::leaf(Slot::Captions(member)).height(theme.line_height),
-        ],
-        Detail::ThinWithRequests => vec![
-            space(theme.stroke),
-            requests(theme.button_height),
-            space(theme.gap),
-            entries(thin),
-            space(theme.padding),
-        ],
-        Detail::FullWithoutRequests => vec![
-            space(theme.padding),
-            entries(theme.tile_height),
-            space(theme.gap + theme.stroke),
-            Flex::leaf(Slot::Captions(member)).height(thin),
-        ],
-        Detail::Thin => vec![space(theme.stroke), entries(thin), space(theme.gap + theme.stroke)],
+/// Returns the members of one side from the top down. They keep their places when a cut ends.
+fn in_order(rows: &Rows, members: &[MachineId]) -> Vec<MachineId> {
+    // a story's follower comes last, so that the leader's voters are next to it
+    let is_last = |row: &Row| {
+        rows.script.as_ref().is_some_and(|it| it.member == row.member.id && it.is_at_follower())
     };
-    Flex::column(vec![Flex::space().grow(1), Flex::column(lines), Flex::space().grow(1)])
-        .named(Slot::Row(member))
-}
-
-fn circle(detail: Detail, row: Rect, entries: Rect, columns: &Columns, theme: &Theme) -> Rect {
-    let frame = row.with_x_of(columns.member);
-    let small = theme.px(SMALL_CIRCLE).min(row.height() - theme.gap);
-    if columns.form_factor != FormFactor::Wide {
-        // the term needs the room to its left
-        return frame.align(small, small, Anchor::End);
-    }
-    if detail.is_thin() {
-        return Rect::square(frame.center(), small);
-    }
-    // it stands beside its log, as far as its role has room below it
-    let lowest = row.bottom - theme.line_height - theme.padding - theme.tile_height / 2;
-    let middle = frame.center_y() - theme.gap;
-    let y =
-        if detail == Detail::Compact { entries.center_y().min(lowest).max(middle) } else { middle };
-    Rect::square(Point { x: frame.center_x(), y }, theme.tile_height)
+    let mut side = Vec::from_iter(members.iter().filter_map(|id| rows.row(*id)));
+    side.order_by_key(|row| {
+        (is_last(row), rows.outlook.order.iter().position(|id| *id == row.member.id))
+    });
+    side.into_iter().map(|row| row.member.id).collect()
 }

@@ -1,25 +1,24 @@
-//! What passes between the rows. A message that can't cross a tear dies in it.
+//! What passes between the rows, and between them and the clients. A message that can't cross a tear dies in it.
 
-use super::{Drawing, layout::RowFrames};
+use super::{Drawing, RowFrames};
 use crate::{
     read::{
-        Source,
-        entry::label::Purpose,
-        intent as ring,
-        intent::{Intent, Phrase, has_load, is_distraction, is_heartbeat_news},
-        log::Entry,
-        network::{Cut, Lost, Message},
+        intent::{self, Intent, Phrase, has_load, is_distraction, is_heartbeat_news},
+        network::{self, Cut, Lost},
     },
     scene::{
-        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Flight, Glyph, Hue, Layer,
-        MotionPath, Origin, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
+        Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Hue, Origin, Point, Polyline,
+        Rect, Scene, Shape, Style, Text, Tone,
     },
-    widgets::sign::sign,
+    widgets::{
+        Message,
+        message::{Course, Lane, Route},
+    },
 };
 use account::cluster::message::Class;
 use engine::{
-    base::MachineId,
-    sim::{Peer, World},
+    base::{ClientId, MachineId},
+    sim::Peer,
 };
 use std::collections::BTreeMap;
 
@@ -27,23 +26,14 @@ use std::collections::BTreeMap;
 const MAX_CUTS: usize = 3;
 /// An arc bulges by one pixel more for this many that it spans.
 const HEIGHT_PER_BULGE: i32 = 5;
-const MAX_BULGE: Em = Em(3.4);
-/// How far a message gets, from 0 to 1: if it's held, on a cut link, and to a member that is down.
-pub(super) const HELD_AT: f64 = 0.25;
-pub(super) const CUT_AT: f64 = 0.5;
+/// How far a message gets, from 0 to 1: on a cut link, and to a member that is down.
+const CUT_AT: f64 = 0.5;
 const LOST_AT_RECEIVER: f64 = 0.9;
-const MAX_WORDS_WIDTH: Em = Em(11.5);
-
-/// The dot of a routine message, and of a followed one.
-const SMALL_DOT: &str = "M-3 0a3 3 0 0 1 6 0a3 3 0 0 1 -6 0Z";
-const LARGE_DOT: &str = "M-6 0a6 6 0 0 1 12 0a6 6 0 0 1 -12 0Z";
-
-/// What a message wants, and whether it carries the words for its sender.
-type Wording<'a> = (&'a Intent, bool);
+const PARCEL: Em = Em(2.6);
 
 impl Drawing<'_> {
-    pub(super) fn messages(&self, scene: &mut Scene, world: &World) {
-        let network = &self.rows.network;
+    pub(super) fn messages(&self, scene: &mut Scene, wires: &[(ClientId, Polyline)]) {
+        let (rows, network, world) = (self.rows, &self.rows.network, self.source.timeline.world());
         if network.cuts.len() > MAX_CUTS {
             scene.add(self.count_of_cuts(network.cuts.len()));
         } else {
@@ -51,101 +41,163 @@ impl Drawing<'_> {
                 self.cut(scene, *cut);
             }
         }
-
         self.arrows(scene);
-        if self.rows.script.is_none() {
-            for &(from, to) in self.rows.request.iter().flat_map(|request| &request.trails) {
-                let Some((sender, receiver)) = self.ends(from, to) else { continue };
-                trail(scene, from, to, self.arc(sender, receiver));
-            }
+        let waiting =
+            rows.request.iter().filter(|request| rows.script.is_none() && !request.has_ended());
+        for &(from, to) in waiting.flat_map(|request| &request.trails) {
+            let Some((sender, receiver)) = self.ends(from, to) else { continue };
+            trail(scene, from, to, self.arc(sender, receiver));
         }
         for lost in &network.lost {
             self.lost(scene, *lost);
         }
 
+        // under a load, words would only flicker
         let mut intents = BTreeMap::new();
-        if self.rows.narration.is_slow && !has_load(world) {
-            intents = ring::intents(
-                world,
-                &Vec::from_iter(network.messages.iter().map(|it| &it.packet)),
-                self.rows,
-            );
+        if !has_load(world) {
+            intents = intent::intents(world, &Vec::from_iter(&self.source.frame.packets), rows);
         }
-        let worded = Vec::from_iter(network.messages.iter().filter_map(|message| {
-            let intent = intents.get(&message.packet.id)?;
-            (*intent != Intent::Phrase(Phrase::Heartbeat)
-                || is_heartbeat_news(self.rows, &message.packet))
-            .then_some((message, intent))
-        }));
-        for message in network.messages.iter().filter(|it| !self.rows.holds_back(it.packet.sent)) {
-            let brings_entries = !message.entries.is_empty() && !message.is_doomed;
-            if self.rows.omitted.details && !message.is_followed && !brings_entries {
-                continue;
+        let lane = Lane::new(scene);
+        let mut speakers = Vec::new();
+        for message in network.messages.iter().rev().filter(|it| self.is_drawn(it)) {
+            let intent = intents.get(&message.packet.id).filter(|intent| {
+                **intent != Intent::Phrase(Phrase::Heartbeat)
+                    || is_heartbeat_news(rows, &message.packet)
+            });
+            // a member says one thing at a time, and the other messages of its round are dots
+            let has_words = intent.is_some() && rows.narration.is_slow && !message.packet.held;
+            if let Some(copy) = self.copy(message, intent) {
+                scene.add(copy);
+            } else if has_words || self.has_dot(message) {
+                let speaks = has_words && !speakers.contains(&message.from);
+                speakers.extend(speaks.then_some(message.from));
+                self.message(scene, message, intent.filter(|_| speaks), has_words, &lane);
             }
-            // a member says one thing at a time, for as long as its last message is on its way
-            let own = worded.iter().filter(|(it, _)| it.from == message.from);
-            let speaker = own.clone().max_by_key(|(it, _)| (it.packet.sent, it.packet.due));
-            let wording = own.clone().find(|(it, _)| it.packet.id == message.packet.id);
-            self.message(scene, message, wording.map(|it| (it.1, Some(it) == speaker)));
         }
-    }
 
-    /// Draws a watch on its way to a member's store, and the events on their way from there.
-    pub(super) fn watch_messages(&self, scene: &mut Scene, source: &Source) {
-        if !self.rows.narration.is_slow {
-            return;
-        }
-        let packets = Vec::from_iter(&source.frame.packets);
-        for (id, intent) in ring::intents(source.timeline.world(), &packets, self.rows) {
-            let Some(packet) = source.frame.packet(id) else { continue };
-            let (member, is_sent) = match (&intent, packet.from, packet.to) {
-                (Intent::Watch { .. }, _, Peer::Member(member)) => (member, false),
-                (Intent::Events(_), Peer::Member(member), _) => (member, true),
-                _ => continue,
-            };
-            let Some(frames) = self.layout.row(member) else { continue };
-
-            let text =
-                self.theme.fit(self.painter.intent_wordings(&intent), self.columns.log.width());
-            let pill =
-                self.painter.pill(Ring::Packet(id).shared(), text.tone(Tone::Hue), Style::Solid);
-            let y = frames.requests.map_or(frames.entries.center_y(), |line| line.top);
-            let [client, store] = [0, self.columns.store.left - pill.rect.width()]
-                .map(|x| Point { x: x + pill.rect.width() / 2, y });
-            let route = if is_sent {
-                CubicBezier::straight(store, client)
+        // a story's clock stands still, and its bubble says what has happened
+        for packet in self
+            .source
+            .frame
+            .packets
+            .iter()
+            .filter(|it| !it.held && !rows.holds_back(it.sent) && rows.script.is_none())
+        {
+            let wire = wires
+                .iter()
+                .find(|(client, _)| [packet.from, packet.to].contains(&Peer::Client(*client)));
+            let (Some(intent), Some((_, wire))) = (intents.get(&packet.id), wire) else { continue };
+            let way = if matches!(packet.from, Peer::Client(_)) {
+                wire.clone()
             } else {
-                CubicBezier::straight(client, store)
+                wire.clone().reversed()
             };
-            let flight =
-                Flight { way: MotionPath::CubicBezier(route), sent: packet.sent, due: packet.due };
-            scene.add(pill.hue(Hue::You).control(Control::Pointer).flying(flight, self.rows.now));
+            let message = Message {
+                diameter: self.theme.px(PARCEL),
+                ..Message::new(&self.painter, rows, packet, Some(intent))
+            };
+            scene
+                .elements
+                .extend(message.element(&self.painter, &self.route(way, Course::Whole, &lane)));
         }
     }
 
-    pub(super) fn ends(&self, from: MachineId, to: MachineId) -> Option<(&RowFrames, &RowFrames)> {
-        self.layout.row(from).zip(self.layout.row(to))
+    fn route<'a>(&self, way: Polyline, course: Course, lane: &'a Lane) -> Route<'a> {
+        Route { way, course, lane, bounds: self.hints.stage, now: Some(self.rows.now) }
+    }
+
+    fn is_drawn(&self, message: &network::Message) -> bool {
+        let brings_entries = !message.entries.is_empty() && !message.is_doomed;
+        let is_for_nothing = self.rows.row(message.to).is_some_and(|row| row.member.is_down());
+        let is_detail = !message.is_followed && !brings_entries || is_for_nothing;
+        !(self.rows.holds_back(message.packet.sent) || self.rows.omitted.details && is_detail)
+    }
+
+    /// Returns true if a message is worth drawing without words.
+    fn has_dot(&self, message: &network::Message) -> bool {
+        let (rows, packet) = (self.rows, &message.packet);
+        let is_routine = matches!(
+            packet.class,
+            Class::Heartbeat | Class::HeartbeatAnswer | Class::Append | Class::AppendAnswer
+        );
+        let is_awaited =
+            message.is_followed && rows.request.as_ref().is_some_and(|it| it.is_waiting());
+        let is_hidden =
+            self.source.section.hides_routine && is_routine && !(is_awaited || packet.refuses);
+        // a story has arrows for the messages that arrive
+        let has_arrow = rows.script.is_some() && !message.is_doomed;
+        packet.held || !(is_hidden || has_arrow || is_distraction(rows, packet))
+    }
+
+    /// Returns entries on their way along their column.
+    fn copy(&self, message: &network::Message, intent: Option<&Intent>) -> Option<Element> {
+        if message.packet.held || message.is_doomed {
+            return None;
+        }
+        let entry = message.entries.iter().rfind(|entry| !self.rows.is_internal(entry.index))?;
+        let (from, to) = self.ends(message.from, message.to)?;
+        let start = self.indexes?.around(entry.index as i64, from.entries)?;
+        let way =
+            Polyline::straight(start.center().into(), to.entries.with_x_of(start).center().into());
+
+        let mut copy = Message::new(&self.painter, self.rows, &message.packet, intent);
+        copy.diameter = self.sizes.tile * 7 / 8;
+        // it passes above the rows between its ends. A step holds the clock as it leaves, so it shows where it's going
+        let (lane, is_held) = (Lane::default(), self.rows.script.is_some());
+        let route = Route {
+            now: (!is_held).then_some(self.rows.now),
+            ..self.route(way, Course::Whole, &lane)
+        };
+        Some(copy.element(&self.painter, &route)?.beat(Beat::Send))
+    }
+
+    /// Draws a message in the gutter. One that matters has an arrow from its sender to its receiver.
+    fn message(
+        &self,
+        scene: &mut Scene,
+        message: &network::Message,
+        intent: Option<&Intent>,
+        matters: bool,
+        lane: &Lane,
+    ) {
+        let Some((from, to)) = self.ends(message.from, message.to) else { return };
+        let arc =
+            if message.is_doomed { self.dead_end(from, to, false) } else { self.arc(from, to) };
+        let painter = self.painter.with_theme(self.hints.theme);
+        let drawn = Message {
+            diameter: painter.theme.px(PARCEL),
+            ..Message::new(&painter, self.rows, &message.packet, intent)
+        };
+
+        if matters {
+            let track = ElementKind::Track(message.packet.id).shared();
+            scene.add(
+                Element::new(track, Rect::default(), Shape::Arrow(arc), Style::Thin).hue(drawn.hue),
+            );
+        } else if message.is_followed
+            && self.rows.request.as_ref().is_some_and(|it| it.is_waiting())
+        {
+            trail(scene, message.from, message.to, arc);
+        }
+        let beat = if message.packet.class.is_answer() { Beat::Acknowledge } else { Beat::Send };
+        let element =
+            drawn.element(&painter, &self.route(arc.flattened(), Course::LeftOfWay, lane));
+        scene.elements.extend(element.map(|it| it.beat(beat)));
     }
 
     /// Returns the way through the gutter from one circle to another.
     pub(super) fn arc(&self, from: &RowFrames, to: &RowFrames) -> CubicBezier {
-        let circles = [from, to].map(|row| row.circle.expand(self.theme.gap));
-        let bulge = (to.circle.top - from.circle.top).abs() / HEIGHT_PER_BULGE;
-        // a figure has its cards right beside the circles, and its gutter on their other side
-        if self.hints.is_figure {
-            let [start, end] = circles.map(Rect::left_center);
-            let x = (start.x - self.theme.margin - bulge).max(self.columns.gutter.left);
-            return CubicBezier::via_x(start, x, end);
-        }
-
-        let [start, end] = circles.map(Rect::right_center);
+        let [start, end] = [from, to].map(|row| row.circle.expand(self.theme.gap).left_center());
+        let bulge = (end.y - start.y).abs() / HEIGHT_PER_BULGE;
         CubicBezier::via_x(
             start,
-            (self.columns.gutter.left + bulge)
-                .min(self.columns.gutter.left + self.theme.px(MAX_BULGE))
-                .min(self.columns.gutter.right),
+            (start.x - self.theme.margin - bulge).max(self.sizes.gutter.left),
             end,
         )
+    }
+
+    pub(super) fn ends(&self, from: MachineId, to: MachineId) -> Option<(&RowFrames, &RowFrames)> {
+        self.layout.row(from).zip(self.layout.row(to))
     }
 
     /// Returns the way of a message that won't arrive. Receivers have their own places in the tear, as
@@ -160,7 +212,7 @@ impl Drawing<'_> {
         let beyond: Vec<&RowFrames> =
             self.layout.rows.iter().filter(|row| row.sheet != from.sheet).collect();
         let position = beyond.iter().position(|row| row.member == to.member).unwrap_or(0) as i32;
-        let gutter = self.columns.gutter;
+        let gutter = self.sizes.gutter;
         let pitch = self.theme.line_height + self.theme.stroke;
         // from the right, to stay clear of the arcs that arrive
         let places = (gutter.width() / pitch).min(beyond.len() as i32);
@@ -193,11 +245,7 @@ impl Drawing<'_> {
             .elements
             .iter()
             .any(|it| matches!(it.shape, Shape::Lost | Shape::None) && it.rect.intersects(rect));
-        let is_wanted = if self.hints.is_figure {
-            self.rows.narration.is_slow
-        } else {
-            !self.hints.is_guided || self.rows.request.is_some()
-        };
+        let is_wanted = self.rows.narration.is_slow;
         if lost.is_followed || !is_covering && is_wanted {
             let mark = Element::new(
                 ElementKind::Lost { from: lost.from, to: lost.to }.shared(),
@@ -207,211 +255,6 @@ impl Drawing<'_> {
             );
             scene.add(mark.hue(hue).origin(Origin::Along(route)).beat(Beat::Send));
         }
-    }
-
-    fn message(&self, scene: &mut Scene, message: &Message, intent: Option<Wording>) {
-        let packet = &message.packet;
-        let Some((from, to)) = self.ends(message.from, message.to) else { return };
-        let is_for_nothing = self.rows.row(message.to).is_some_and(|row| row.member.is_down());
-        if self.rows.omitted.details && is_for_nothing {
-            return;
-        }
-        let copies: Vec<Element> = message
-            .entries
-            .iter()
-            .filter(|it| !self.rows.is_internal(it.index))
-            .filter_map(|it| self.entry_in_flight(message, it))
-            .collect();
-        if !copies.is_empty() && !packet.held && !message.is_doomed {
-            if let Some((intent, _)) = intent.filter(|_| !self.rows.omitted.details) {
-                self.worded(scene, message, (intent, false), self.arc(from, to));
-            }
-            return scene.elements.extend(copies);
-        }
-        // a story has arrows for the messages that arrive
-        if self.rows.script.is_some() && !message.is_doomed && !packet.held {
-            return;
-        }
-
-        let route =
-            if message.is_doomed { self.dead_end(from, to, false) } else { self.arc(from, to) };
-        if let Some(intent) = intent
-            && !packet.held
-        {
-            return self.worded(scene, message, intent, route);
-        }
-        if is_distraction(self.rows, packet) {
-            return;
-        }
-        self.wordless(scene, message, route);
-    }
-
-    /// Draws a message that says what it wants, on an arrow from its sender to its receiver.
-    fn worded(
-        &self,
-        scene: &mut Scene,
-        message: &Message,
-        (intent, speaks): Wording,
-        route: CubicBezier,
-    ) {
-        let packet = &message.packet;
-        let hue = hue(message);
-        let track = ElementKind::Track(packet.id).shared();
-        scene.add(Element::new(track, Rect::default(), Shape::Arrow(route), Style::Thin).hue(hue));
-
-        let style = if packet.class.is_answer() { Style::Outlined } else { Style::Solid };
-        let text =
-            self.theme.fit(self.painter.intent_wordings(intent), self.theme.px(MAX_WORDS_WIDTH));
-        let pill = self.painter.pill(Ring::Packet(packet.id).shared(), text.tone(Tone::Hue), style);
-
-        // of the messages of a round, each is a dot, and the words stay near the member that says them
-        let running = self.rows.rows.iter().filter(|row| !row.member.is_down()).count();
-        let is_alone = matches!(
-            packet.class,
-            Class::Proposal | Class::ReadIndex | Class::ReadIndexAnswer | Class::Snapshot
-        ) || packet.class.is_answer() && running == 2;
-        let way = route.to.y - route.from.y;
-        let shown = if is_alone { way } else { 0 };
-        let top = if is_alone {
-            route.from.y
-        } else if self.hints.is_figure {
-            // on a client's wire, they would seem to be for that client
-            route.from.y + way.signum() * self.layout.rows[0].whole.height() / 2
-        } else {
-            self.layout
-                .row(message.from)
-                .map_or(0, |it| it.captions.unwrap_or(it.entries).center_y())
-        };
-        let gutter = self.columns.gutter;
-        let half = pill.rect.width() / 2;
-        let x = if self.hints.is_figure {
-            (gutter.right - self.theme.padding - half).max(half)
-        } else {
-            gutter.center_x().max(gutter.left + half - self.theme.margin)
-        };
-        if !is_alone {
-            let dot = Element::new(
-                ElementKind::Message(packet.id).shared(),
-                Rect::square(route.from, self.theme.line_height),
-                Shape::Sign(LARGE_DOT),
-                style,
-            );
-            scene.add(
-                dot.hue(hue)
-                    .control(Control::Pointer)
-                    .flying(flight(message, route), self.rows.now),
-            );
-        }
-        if !is_alone && !speaks {
-            return;
-        }
-        let flight = flight(
-            message,
-            CubicBezier::straight(Point { x, y: top }, Point { x, y: top + shown }),
-        );
-        scene.add(
-            pill.hue(hue).control(Control::Pointer).beat(Beat::Send).flying(flight, self.rows.now),
-        );
-    }
-
-    fn wordless(&self, scene: &mut Scene, message: &Message, route: CubicBezier) {
-        let packet = &message.packet;
-        let is_request_waiting =
-            self.rows.request.as_ref().is_some_and(|request| request.is_waiting());
-        if message.is_followed && is_request_waiting {
-            trail(scene, message.from, message.to, route);
-        }
-
-        let id = ElementKind::Message(packet.id).shared();
-        let rect =
-            Rect::square(route.point(HELD_AT), self.theme.line_height).clamp_x(self.hints.stage);
-        let hue = packet.term.map_or(Hue::Grey, Hue::Term);
-        let is_answer = matches!(
-            packet.class,
-            Class::AppendAnswer | Class::HeartbeatAnswer | Class::VoteAnswer
-        );
-        let is_routine = matches!(
-            packet.class,
-            Class::Heartbeat | Class::HeartbeatAnswer | Class::Append | Class::AppendAnswer
-        );
-        // a lesson is about logs and keys, and the ring has its heartbeats
-        if self.hints.is_guided
-            && is_routine
-            && !(message.is_followed && is_request_waiting || packet.refuses || packet.held)
-        {
-            return;
-        }
-        let mark = if message.is_followed && is_request_waiting {
-            Element::new(id, rect, Shape::Sign(LARGE_DOT), Style::Solid).hue(Hue::You)
-        } else if is_routine && !packet.refuses {
-            Element::new(id, rect, Shape::Sign(SMALL_DOT), Style::Outlined).hue(hue)
-        } else {
-            sign(packet.class, packet.refuses).element(id, rect).hue(hue)
-        };
-        let mark = mark.control(Control::Pointer).beat(if is_answer {
-            Beat::Acknowledge
-        } else {
-            Beat::Send
-        });
-        scene.add(if packet.held {
-            mark
-        } else {
-            mark.flying(flight(message, route), self.rows.now)
-        });
-    }
-
-    /// Returns an entry on its way along its column. It names its receiver, so that it can't be
-    /// taken for the entry of a row that it passes.
-    fn entry_in_flight(&self, message: &Message, entry: &Entry) -> Option<Element> {
-        let (from, to) = self.ends(message.from, message.to)?;
-        let start = self.indexes?.around(entry.index as i64, from.entries)?;
-        let end = to.entries.with_x_of(start);
-
-        // it's the receiver's entry already, so it stays the same element when it lands
-        let id = ElementKind::Entry { index: entry.index, term: entry.term }.of(message.to);
-        let receiver = Text::literal(format!("→ {}", message.to));
-        let (text, style) = if self.rows.narration.is_slow || self.hints.is_figure {
-            // in slow motion, an arrow in the gutter names the receiver, and there's time to read more
-            let term = Text::words(self.painter.words.inside.term(entry.term));
-            let crown =
-                Text::glyph(Glyph::Crown, self.theme.line_height, self.painter.words.rows.begins);
-            let term = (entry.label.purpose == Purpose::NewLeader).then_some([term, crown]);
-            let wordings =
-                term.into_iter().flatten().chain(self.painter.label_wordings(&entry.label));
-            let wordings = wordings.chain([receiver]);
-            (
-                self.theme.fit(wordings.map(Text::bold), end.width() - self.theme.padding),
-                Style::Solid,
-            )
-        } else {
-            (receiver, Style::Dashed)
-        };
-        let text = text.tone(Tone::Hue);
-        let copy = self.theme.chip(id, text, style, end, Anchor::Middle).shape(Shape::Round);
-        let copy = copy
-            .hue(if entry.is_followed { Hue::You } else { Hue::Term(entry.term) })
-            .control(Control::Pointer)
-            .beat(Beat::Send);
-
-        // words have to lie above the rows that they pass
-        let copy = if self.rows.narration.is_slow {
-            let kind = ElementKind::Detail {
-                layer: Layer::Badges,
-                name: format!("copy for {}", message.to),
-                nth: entry.index as usize,
-            };
-            Element { id: kind.shared(), control: Control::None, ..copy }
-        } else {
-            copy
-        };
-
-        // a step holds the clock as the message leaves, so it shows where the message is going
-        let flight = flight(message, CubicBezier::straight(start.center(), end.center()));
-        Some(if self.rows.script.is_some() {
-            copy.origin(Origin::Flight(flight))
-        } else {
-            copy.flying(flight, self.rows.now)
-        })
     }
 
     /// Draws a crossed line, which is an arrow if only one direction is cut.
@@ -443,32 +286,19 @@ impl Drawing<'_> {
 
     /// Returns a button in the free corner of the header, which leads to the ring.
     fn count_of_cuts(&self, count: usize) -> Element {
-        let frame = Rect { right: self.columns.gutter.right, ..self.layout.titles };
+        let frame =
+            Rect { left: self.sizes.gutter.left, right: self.sizes.log.left, ..self.sizes.titles };
         let name = self.painter.words.rows.cuts(count);
         let text = self
             .theme
             .fit([Text::words(&name), Text::literal(format!("{count} ×"))], frame.width());
-        self.theme
-            .label(ElementKind::Cuts.shared(), &text.tone(Tone::Alarm), frame, Anchor::Start)
-            .control(Control::Button(name))
-    }
-}
-
-fn hue(message: &Message) -> Hue {
-    if message.packet.refuses {
-        Hue::Alarm
-    } else if message.is_followed {
-        Hue::You
-    } else {
-        message.packet.term.map_or(Hue::Grey, Hue::Term)
-    }
-}
-
-pub(super) fn flight(message: &Message, route: CubicBezier) -> Flight {
-    Flight {
-        way: MotionPath::CubicBezier(route),
-        sent: message.packet.sent,
-        due: message.packet.due,
+        let label = self.theme.label(
+            ElementKind::Cuts.shared(),
+            &text.tone(Tone::Alarm),
+            frame,
+            Anchor::Start,
+        );
+        label.control(Control::Button(name))
     }
 }
 

@@ -109,7 +109,7 @@ impl StoreFigure {
         // a revision that doesn't exist yet gets an empty column, where its request can point
         let last = recorded.map(|step| step.revision).chain(asked.clone()).fold(newest, i64::max);
         let last = last.min(newest + MAX_COMING);
-        let wanted = Vec::from_iter([last].into_iter().chain(asked));
+        let wanted = Vec::from_iter(super::unfolded(source, room).chain([last]).chain(asked));
         // what an earlier section has compacted only matters if a client asks for it
         let is_about_past = wanted.len() > 1 || acts.iter().any(|act| is_compaction(&act));
         let folded = if is_about_past { 0 } else { compacted - 1 };

@@ -12,10 +12,10 @@ use crate::scene::columns::Column;
 use account::survey::last_put;
 use choice as store_choice;
 use engine::{
-    base::{Bytes, Index, Time},
+    base::{Bytes, Index, Time, stable_sort::Order},
     etcd::{
         lease::LeaseId,
-        mvcc::{KeyIndex, Revision, Store, store::Row},
+        mvcc::{KeyIndex, Revision, Store, key_index::GenerationView, store::Row},
         snap,
     },
     lab::insight::story::Focus,
@@ -58,17 +58,23 @@ pub enum Change {
     /// With its value.
     Put(Bytes),
     Tombstone,
-    /// This many changes in a fold.
-    Folded(usize),
+    Folded(Fold),
 }
 
-/// A key's life from its first put to its delete, as far as it reaches a column of its own.
+/// A key's changes in a fold. Both are counted up to [`COUNTED`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Fold {
+    pub changes: usize,
+    pub tombstones: usize,
+}
+
+/// A key's life from its first put to its delete, if it reaches a column of its own or is the last to end in a fold.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Generation {
     pub created: i64,
     pub start: Piece,
     pub end: Piece,
-    /// Its first put is folded or compacted.
+    /// Its first put is compacted.
     pub is_clipped: bool,
     pub is_live: bool,
 }
@@ -148,7 +154,10 @@ impl History {
         let changes = pieces.iter().filter_map(|piece| {
             let change = match count_changes(index, *piece) {
                 0 => return None,
-                changes if piece.is_folded => Change::Folded(changes),
+                changes if piece.is_folded => Change::Folded(Fold {
+                    changes,
+                    tombstones: ended_in(index, *piece).take(COUNTED).count(),
+                }),
                 _ if index.get(piece.to).is_some() => {
                     Change::Put(value_at(piece.to).unwrap_or_default())
                 }
@@ -185,9 +194,20 @@ fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
     let Some(last) = pieces.last() else { return Vec::new() };
     let piece_of = |revision: i64| *pieces.iter().find(|it| revision <= it.to).unwrap_or(last);
     let own = pieces.iter().filter(|piece| !piece.is_folded);
-    let shown = own.flat_map(|piece| index.generations_within(piece.from, piece.to));
+    let shown =
+        Vec::from_iter(own.flat_map(|piece| index.generations_within(piece.from, piece.to)));
     let live = index.generations().next_back().filter(|_| index.is_live());
-    let all = shown.chain(live).filter_map(|generation| {
+
+    // a fold shows its deletes, at the end of one of the generations that have ended there
+    let ends_in = |piece: &Piece| {
+        shown
+            .iter()
+            .any(|it| it.tombstone.is_some_and(|end| (piece.from..=piece.to).contains(&end.main)))
+    };
+    let folds = pieces.iter().filter(|piece| piece.is_folded && !ends_in(piece));
+    let ended = Vec::from_iter(folds.filter_map(|piece| ended_in(index, *piece).next()));
+
+    let all = shown.into_iter().chain(ended).chain(live).filter_map(|generation| {
         let oldest = generation.versions().next().map(|(revision, _)| revision);
         let start = piece_of(oldest.or(generation.tombstone).filter(|it| it.main <= last.to)?.main);
         let tombstone = generation.tombstone.filter(|it| it.main <= last.to);
@@ -195,13 +215,23 @@ fn generations(index: &KeyIndex, pieces: &[Piece]) -> Vec<Generation> {
             created: generation.created().main,
             start,
             end: tombstone.map_or(*last, |tombstone| piece_of(tombstone.main)),
-            is_clipped: start.is_folded || oldest != Some(generation.created()),
+            is_clipped: oldest != Some(generation.created()),
             is_live: tombstone.is_none(),
         })
     });
     let mut all: Vec<Generation> = all.collect();
+    all.order_by_key(|generation| (generation.start.from, generation.is_live, generation.end.from));
     all.dedup();
     all
+}
+
+/// Returns the generations whose tombstones are in a piece.
+fn ended_in(
+    index: &KeyIndex,
+    Piece { from, to, .. }: Piece,
+) -> impl Iterator<Item = GenerationView<'_>> {
+    let within = index.generations_within(from, to);
+    within.filter(move |it| it.tombstone.is_some_and(|end| (from..=to).contains(&end.main)))
 }
 
 /// Returns the store that has come farthest. Those of former members belong to another history.
@@ -221,12 +251,10 @@ pub(super) fn choose(
 ) -> (Vec<Bytes>, (Vec<Column>, usize)) {
     if let Some(listed) = &source.figure.cast.keys {
         let keys = listed.iter().take(KEYS).map(|key| key.as_bytes().into()).collect();
-        return (keys, axis(members, source.revision, pins, focus, &[], capacity));
+        return (keys, axis(members, source, pins, focus, &[], capacity));
     }
-    let (true, Some(store)) = (capacity.has_one_key, foremost(members)) else {
-        let keys =
-            keys(members, pins.keys.iter().chain(&source.choice.key).chain(&focus.keys), false);
-        return (keys, axis(members, source.revision, pins, focus, &[], capacity));
+    let Some(store) = foremost(members) else {
+        return (Vec::new(), axis(members, source, pins, focus, &[], capacity));
     };
 
     // a request has to show its effect, so its key comes before the chosen one
@@ -236,16 +264,17 @@ pub(super) fn choose(
     let is_load = |act: &Act| matches!(act.action, Action::Load { .. });
     let keys = keys(members, wanted, source.timeline.acts().last().is_some_and(is_load));
 
-    let shown = &keys[..keys.len().min(store_keys.max(1))];
+    let shown =
+        &keys[..keys.len().min(if capacity.has_one_key { store_keys.max(1) } else { KEYS })];
     let telling = store_choice::telling_revisions(store, shown, capacity.revisions);
-    let columns = axis(members, source.revision, pins, focus, &telling, capacity);
+    let columns = axis(members, source, pins, focus, &telling, capacity);
     (keys, columns)
 }
 
 /// Returns the columns: the chosen and the followed revision, the newest, the compacted one, the `telling` ones, and then more new ones.
 fn axis(
     members: &[Contents],
-    chosen: Option<i64>,
+    source: &Source,
     pins: &Pins,
     focus: &Focus,
     telling: &[i64],
@@ -255,7 +284,14 @@ fn axis(
     let compacted = foremost(members).map(Store::compact_revision);
     let end = newest.max(pins.last_revision);
     let others = [focus.revision, Some(end), compacted];
-    let wanted = chosen.iter().chain(&pins.revisions).chain(others.iter().flatten());
+
+    let unfolded = Vec::from_iter(unfolded(source, capacity.revisions));
+    let wanted = source
+        .revision
+        .iter()
+        .chain(&unfolded)
+        .chain(&pins.revisions)
+        .chain(others.iter().flatten());
     let wanted = Vec::from_iter(wanted.chain(telling).copied());
     let folded = fold_end(FIRST_CHANGE, end, capacity.revisions - 1, capacity.fold_step);
     columns_up_to(columns_after(FIRST_CHANGE, folded, end, &wanted, capacity.revisions), newest)
@@ -296,3 +332,9 @@ pub const KEYS: usize = 4;
 pub const COUNTED: usize = 999;
 /// How many of the last revisions are searched for keys.
 const RECENT: usize = 12;
+
+/// Returns the newest revisions of an opened fold. They leave room for the folds before and after them.
+pub(super) fn unfolded(source: &Source, room: usize) -> impl Iterator<Item = i64> {
+    let revisions = source.unfolded.into_iter().flat_map(|last| (FIRST_CHANGE..=last).rev());
+    revisions.take(room.saturating_sub(2))
+}

@@ -188,11 +188,9 @@ impl StoreView {
         let is_here = |it: &&Request| it.member == self.member && it.has_arrived;
         self.read_at = request.filter(is_here).and_then(|it| it.reads_at);
 
-        let Some(revision) = rows.followed_revision_at(self.member) else { return };
-        let read_key = request.filter(|it| it.read.is_some()).and_then(|it| it.key.as_ref());
-        let histories = self.keys.iter().flat_map(|keys| &keys.histories);
-        let meant = histories.filter(|it| read_key.is_none_or(|key| *key == it.key));
-        self.lit.extend(meant.map(|history| (history.key.clone(), revision)));
+        for key in self.keys.iter().flat_map(|keys| &keys.histories).map(|history| &history.key) {
+            self.lit.extend(rows.lit(self.member, key).map(|revision| (key.clone(), revision)));
+        }
     }
 
     /// Lights the changes that a member has caught up with.

@@ -18,5 +18,6 @@ words! {
         lease: "A lease";
         lost: "lost";
         any_member: "any member";
+            unfold(first: i64, last: i64): "Show revisions {first} to {last}";
     }
 }

@@ -1,7 +1,7 @@
 //! The words of a store that is drawn large.
 
 use crate::words;
-use engine::{base::MachineId, sim::ClientId};
+use engine::base::MachineId;
 
 words! {
     /// Where a text has a short form, the picture takes that if the long one doesn't fit.
@@ -15,17 +15,17 @@ words! {
         changes(count: usize): { 1 => "{count} change", _ => "{count} changes" };
         more_keys(count: usize): { 1 => "({count} more key)", _ => "({count} more keys)" };
         countless_keys: "(many more keys)";
-        compacted: ["removed by the compaction", "compacted"];
+        compacted: "compacted";
         read_at(revision: i64): "read at revision {revision}";
-        your_watcher(client: ClientId): "your watcher (c{client})";
+        your_watcher: "your watcher";
         waits_for(revision: i64): "waits for {revision}";
         needs(revision: i64): "needs revision {revision}";
         sending: "events on their way";
         more_watchers(count: usize): { 1 => "+{count} watcher", _ => "+{count} watchers" };
         lease: "lease";
-        lease_left(seconds: i64, leader: MachineId): "lease: {seconds} s left at {leader}";
-        lease_short(seconds: i64): "lease: {seconds} s";
-        lease_untimed: "lease: no leader";
+        lease_left(seconds: i64, leader: MachineId): "{seconds} s left at {leader}";
+        lease_short(seconds: i64): "{seconds} s left";
+        lease_untimed: "Only a leader counts a lease’s time.";
         version(version: i64): "version {version}";
         generations: ["first generation", "second generation", "third generation"];
         ordinals: ["first", "second", "third"];
@@ -35,8 +35,8 @@ words! {
 
         /// What it says of the other members.
         all_equal(count: usize): {
-            1 => "The other member’s own store is at the same revision.",
-            _ => "The other {count} members’ own stores are at the same revision.",
+            1 => "The other member has the same.",
+            _ => "The other {count} members have the same.",
         };
         equal(members: &str): "Same revision at {members}.";
         behind(members: &str, revision: i64): "Still at revision {revision}: {members}.";

@@ -1,62 +1,72 @@
-//! One member's store, drawn large. The ring and the picture of programs both have it, and `figure` shows it alone.
+//! One member's store: a line for each key, on an axis of revisions.
 //!
 //! ```text
 //! ▣ n1’s store                        Still at revision 6: n2.   mod.rs, others.rs
 //! revision    2    3    4  ┃  5     6     7
-//! pet        cat  dog   ×  ┃( fox        owl   >                 lines.rs
-//! timeout                  ┃     ( 10          >  lease: 7 s
-//!             compacted      ╰ your watcher (c1) · unsynced      flags.rs
+//! pet        cat  dog   ×  ┃( fox        owl   >
+//! timeout                  ┃     ( 10          >  ▬▭ 7 s left
+//!             compacted     (your watcher · unsynced)            flags.rs
 //! ```
 
-pub mod figure;
 mod flags;
-mod lines;
 mod others;
 
-use super::{Painter, blue_if};
+use super::{FreeSpace, KeyLine, LeaseGauge, Marks, Numbers, Painter, Wall};
 use crate::{
-    read::store::{
-        Change, History, Keys,
-        view::{COUNTED_KEYS, Medium, StoreView},
+    read::{
+        entry::label::{self, Label},
+        store::{
+            Change, History, Keys,
+            view::{COUNTED_KEYS, Medium, StoreView},
+        },
     },
     scene::{
-        Anchor, Axis, Beat, Element, ElementKind, Em, Exit, Hue, Id, Point, Rect, Scale, Scene,
-        Shape, StorePart, Style, Text, Theme, Tone,
+        Anchor, Axis, Element, ElementKind, Em, Id, Origin, Point, Rect, Scale, Scene, Shape,
+        StorePart, Style, Text, Theme, Tone,
     },
 };
+pub use flags::watcher_flag;
 
 /// The widest column, for short values and for long ones.
-const SHORT_PITCH: Em = Em(7.0);
+const SHORT_PITCH: Em = Em(5.8);
 const LONG_PITCH: Em = Em(12.0);
 const SHORT_VALUE_BYTES: usize = 7;
 /// The names of the keys, and the notes after their lines, each get at most this part of the width.
 const SIDE_PERCENT: i32 = 27;
-const LEASE_WIDTH: Em = Em(11.0);
+const LEASE_WIDTH: Em = Em(12.0);
 /// The stores behind this one show their edges.
 const MAX_BEHIND: usize = 2;
+
+#[derive(Clone, Copy)]
+pub struct Store<'a, 'b> {
+    pub view: &'a StoreView,
+    pub labels: &'b StoreLabels,
+    pub size: StoreSize,
+    /// It lies on a card, whose corner compares the members. Without one, it stands in the middle of its frame.
+    pub has_card: bool,
+}
 
 /// The heights of a store's parts.
 #[derive(Clone, Copy)]
 pub struct StoreSize {
     pub theme: Theme,
-    header: i32,
-    line: i32,
-    footer: i32,
-    /// It's a lesson's whole picture.
-    is_figure: bool,
+    pub header: i32,
+    pub line: i32,
+    pub footer: i32,
 }
 
 impl StoreSize {
     pub fn roomy(theme: Theme) -> StoreSize {
         let [header, line, footer] = [2.2, 3.0, 2.2].map(|it| theme.px(Em(it)));
-        StoreSize { theme, header, line, footer, is_figure: false }
+        StoreSize { theme, header, line, footer }
     }
 
     pub fn tight(theme: Theme) -> StoreSize {
         let [header, line, footer] = [1.85, 2.4, 1.85].map(|it| theme.px(Em(it)));
-        StoreSize { theme, header, line, footer, is_figure: false }
+        StoreSize { theme, header, line, footer }
     }
 
+    /// Returns the height of a store with so many keys.
     pub fn height(&self, lines: usize) -> i32 {
         let stack = MAX_BEHIND as i32 * self.theme.gap;
         self.header
@@ -78,8 +88,6 @@ pub struct StoreLabels {
     /// The wordings of a line at the bottom.
     pub footnote: Vec<Text>,
     pub omits_revisions: bool,
-    /// A watcher's flag only has its owner and its group, for readers at the back of a room.
-    pub is_terse: bool,
     /// The element from which a new change arrives.
     pub source: Option<Id>,
 }
@@ -89,243 +97,296 @@ pub struct StoreFrames<'a> {
     pub card: Rect,
     /// What the title leaves of the first line.
     pub header: Rect,
-    pub icon: Rect,
+    pub axis: Rect,
     pub scale: Scale<'a>,
     /// The lines of all keys.
     pub body: Rect,
-}
-
-struct StoreDrawing<'a> {
-    painter: Painter<'a>,
-    theme: Theme,
-    view: &'a StoreView,
-    labels: &'a StoreLabels,
-    size: StoreSize,
-    scale: Scale<'a>,
-    body: Rect,
+    /// The line below them, and the room that the flags leave there.
+    pub footer: Rect,
+    pub space: FreeSpace,
     /// Where a living generation ends, and where the notes after the lines begin.
-    present_x: i32,
+    pub end_x: i32,
     notes_x: i32,
+    line_height: i32,
 }
 
-impl Painter<'_> {
-    /// Draws a store into a frame of the height that `size` asks for.
-    pub fn store<'a>(
-        &self,
-        scene: &mut Scene,
-        view: &'a StoreView,
-        labels: &StoreLabels,
-        size: StoreSize,
-        frame: Rect,
-    ) -> StoreFrames<'a> {
-        let (painter, theme) = (Painter { theme: size.theme, ..*self }, size.theme);
-        let card = Rect { bottom: frame.bottom - MAX_BEHIND as i32 * theme.gap, ..frame };
-        let mut body = card.shrink_x(theme.margin.min(card.width() / 30));
-        let mut header = body.take_top(size.header);
-        header.take_top(theme.gap);
-        let axis = body.take_top(theme.button_height);
-        let footer = body.take_bottom(size.footer);
+impl StoreFrames<'_> {
+    /// Returns the place of a key's line, counted from the top.
+    pub fn line(&self, position: usize) -> Rect {
+        let top = self.body.top + position as i32 * self.line_height;
+        Rect { top, bottom: top + self.line_height, ..self.body }
+    }
+}
 
-        let (columns, notes_x) = painter.store_columns(view, labels, body);
-        let scale =
-            Scale::new(&view.columns, view.column_count.max(view.columns.len()).max(1), columns);
-        let newest = view.keys.iter().flat_map(|keys| keys.pieces.last()).next();
-        let present_x = newest.map_or(scale.left, |it| scale.piece(*it, body).right) + theme.margin;
-        let drawing =
-            StoreDrawing { painter, theme, view, labels, size, scale, body, present_x, notes_x };
+impl<'a> Store<'a, '_> {
+    /// Draws it into a frame of the height that its size asks for.
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, frame: Rect) -> StoreFrames<'a> {
+        let (painter, view) = (&painter.with_theme(self.size.theme), self.view);
+        let mut frames = self.frames(painter, frame);
+        self.title(painter, scene, &mut frames.header);
 
-        drawing.cards(scene, card);
-        let icon = drawing.title(scene, &mut header);
-        let corner = drawing.corner();
-        let fits = !drawing.theme.fit(corner.clone(), header.width()).is_empty();
-        drawing.write(scene, drawing.part(StorePart::Others), corner.clone(), header, Anchor::End);
-        match &view.keys {
-            Ok(keys) if view.medium != Medium::Unloaded => {
-                drawing.axis(scene, keys, axis);
-                drawing.wall(scene, keys);
-                drawing.lines(scene, keys);
-                drawing.footer(scene, keys, footer, if fits { &[] } else { &corner });
+        // what has no room in the corner goes below the keys
+        let mut overflow = Vec::new();
+        if self.has_card {
+            self.cards(painter, scene, frames.card);
+            overflow = if self.labels.corner.is_empty() {
+                others::wordings(painter.words, view)
+            } else {
+                self.labels.corner.clone()
+            };
+            if self
+                .write(
+                    painter,
+                    scene,
+                    StorePart::Others,
+                    overflow.clone(),
+                    frames.header,
+                    Anchor::End,
+                )
+                .width()
+                > 0
+            {
+                overflow.clear();
             }
-            Ok(_) => drawing.blank(scene, self.words.store.unloaded),
-            Err(blank) => drawing.blank(scene, self.why_blank(*blank)),
         }
-        let scale = Scale::new(&view.columns, scale.capacity, columns);
-        StoreFrames { card, header, icon, scale, body }
+
+        let reason = match &view.keys {
+            Ok(keys) if view.medium != Medium::Unloaded => {
+                self.axis(painter, scene, &frames, keys);
+                let wall =
+                    Wall { member: view.member, compacted: keys.compacted, scale: frames.scale };
+                let past = wall.draw(painter, scene, frames.body);
+                for (position, history) in keys.histories.iter().enumerate() {
+                    self.key(painter, scene, &frames, position, history);
+                }
+                self.flags(painter, scene, &mut frames, keys);
+                self.legends(painter, scene, &mut frames, past, overflow);
+                return frames;
+            }
+            Ok(_) => painter.words.store.unloaded,
+            Err(blank) => painter.why_blank(*blank),
+        };
+        let text = painter.theme.fit([Text::note(reason)], frames.body.width());
+        let id = ElementKind::Blank(Axis::Revision).of(view.member);
+        scene.add(painter.theme.label(id, &text, frames.body, Anchor::Middle));
+        frames
     }
 
-    /// Returns the room of the revisions, and where the notes after them begin.
-    fn store_columns(&self, view: &StoreView, labels: &StoreLabels, mut body: Rect) -> (Rect, i32) {
-        let theme = &self.theme;
+    /// Returns the line of a key, as it's drawn in these frames.
+    pub fn key_line(&self, frames: &StoreFrames<'a>, history: &'a History) -> KeyLine<'a> {
+        let lit = self.view.lit.iter().filter(|(key, _)| *key == history.key);
+        KeyLine {
+            member: self.view.member,
+            history,
+            scale: frames.scale,
+            marks: Marks::Values,
+            end_x: frames.end_x,
+            lit: lit.map(|(_, revision)| *revision).collect(),
+            removed: &self.view.removed,
+            origin: self.labels.source.clone().map_or(Origin::InPlace, Origin::Copy),
+        }
+    }
+
+    fn frames(&self, painter: &Painter, frame: Rect) -> StoreFrames<'a> {
+        let (theme, Store { view, labels, size, has_card }) = (&painter.theme, *self);
+        let card = Rect { bottom: frame.bottom - MAX_BEHIND as i32 * theme.gap, ..frame };
+        let whole = card.shrink_x(if has_card {
+            theme.margin.min(card.width() / 30)
+        } else {
+            theme.stroke
+        });
+
         let histories = || view.keys.iter().flat_map(|keys| &keys.histories);
-        let most = body.width() * SIDE_PERCENT / 100;
+        let most = whole.width() * SIDE_PERCENT / 100;
         let width = |wordings: Vec<Text>| theme.width(&theme.fit(wordings, most));
-
-        let names = histories().enumerate().map(|(at, it)| self.store_key(labels, at, it));
-        let title = self.words.store.revision.iter().map(|it| Text::note(*it)).collect();
-        body.take_left(names.chain([title]).map(width).max().unwrap_or(0) + theme.margin);
-
+        let names =
+            histories().enumerate().map(|(at, history)| self.key_names(painter, at, history));
+        let title = painter.words.store.revision.iter().map(|it| Text::note(*it)).collect();
+        let names = names.chain([title]).map(width).max().unwrap_or(0) + theme.padding;
         let lease =
             histories().any(|it| it.lease.is_some()).then(|| theme.px(LEASE_WIDTH).min(most));
         let notes = labels.notes.iter().cloned().map(width).chain(lease).max().unwrap_or(0);
-        body.take_right(notes + 2 * theme.margin);
+        let tail = theme.margin + theme.padding + notes;
 
         let is_long =
             |change: &Change| matches!(change, Change::Put(it) if it.len() > SHORT_VALUE_BYTES);
         let has_long = histories().flat_map(|it| &it.changes).any(|(_, change)| is_long(change));
-        let pitch = theme.px(if has_long { LONG_PITCH } else { SHORT_PITCH });
-        let count = view.column_count.max(view.columns.len()).max(1) as i32;
-        let columns = body.take_left(body.width().min(pitch * count));
-        (columns, columns.right + 2 * theme.margin)
+        let count = view.column_count.max(view.columns.len()).max(1);
+        let pitch = theme
+            .px(if has_long { LONG_PITCH } else { SHORT_PITCH })
+            .min((whole.width() - names - tail) / count as i32);
+        let needed = names + pitch * count as i32 + tail;
+
+        let mut body =
+            if has_card { whole } else { whole.align(needed, whole.height(), Anchor::Middle) };
+        let mut header = Rect { right: whole.right, ..body.take_top(size.header) };
+        header.take_top(if has_card { theme.gap } else { 0 });
+        let (axis, footer) =
+            (body.take_top(theme.button_height), body.take_bottom(size.footer).with_x_of(whole));
+        let columns = Rect { left: body.left + names, right: body.left + needed - tail, ..body };
+        let scale = Scale::new(&view.columns, count, columns);
+        let newest = view.keys.iter().flat_map(|keys| keys.pieces.last()).next();
+        let end_x =
+            newest.map_or(scale.left, |piece| scale.piece(*piece, body).right) + theme.margin;
+        let notes_x = columns.right + theme.margin + theme.padding;
+        let space = FreeSpace::new(footer);
+        StoreFrames {
+            card,
+            header,
+            axis,
+            scale,
+            body,
+            footer,
+            space,
+            end_x,
+            notes_x,
+            line_height: size.line,
+        }
     }
 
     /// Returns the wordings of the name of the key in a line.
-    fn store_key(&self, labels: &StoreLabels, line: usize, history: &History) -> Vec<Text> {
-        let own = labels.names.get(line).into_iter().flatten().cloned();
-        own.chain(self.key_wordings(&history.key)).map(Text::bold).collect()
-    }
-}
-
-impl StoreDrawing<'_> {
-    fn id(&self, kind: ElementKind) -> Id {
-        kind.of(self.view.member)
-    }
-
-    fn part(&self, part: StorePart) -> Id {
-        part.of(self.view.member)
+    fn key_names(&self, painter: &Painter, line: usize, history: &History) -> Vec<Text> {
+        let own = self.labels.names.get(line).into_iter().flatten().cloned();
+        own.chain(painter.key_wordings(&history.key)).map(Text::bold).collect()
     }
 
     /// Writes the first wording that fits, and returns its place.
     fn write(
         &self,
+        painter: &Painter,
         scene: &mut Scene,
-        id: Id,
-        wordings: impl IntoIterator<Item = Text>,
+        part: StorePart,
+        wordings: Vec<Text>,
         frame: Rect,
         anchor: Anchor,
     ) -> Rect {
-        let label = self.theme.label(id, &self.theme.fit(wordings, frame.width()), frame, anchor);
+        let text = painter.theme.fit(wordings, frame.width());
+        let label = painter.theme.label(part.of(self.view.member), &text, frame, anchor);
         let rect = label.rect;
         scene.add(label);
         rect
     }
 
     /// Draws its card on those of the other members, because each has a store of its own.
-    fn cards(&self, scene: &mut Scene, card: Rect) {
-        let (theme, shape) = (&self.theme, Shape::Box(self.theme.margin));
+    fn cards(&self, painter: &Painter, scene: &mut Scene, card: Rect) {
+        let (theme, member) = (&painter.theme, self.view.member);
+        let shape = Shape::Box(theme.margin);
         for depth in (1..=self.view.others.len().min(MAX_BEHIND)).rev() {
             let step = depth as i32;
             let rect =
                 card.shrink_x(step * theme.padding).translate(Point { x: 0, y: step * theme.gap });
-            let id = self.part(StorePart::Behind(depth));
-            scene.add(Element::new(id, rect, shape.clone(), Style::Card));
+            scene.add(Element::new(
+                StorePart::Behind(depth).of(member),
+                rect,
+                shape.clone(),
+                Style::Card,
+            ));
         }
-        scene.add(Element::new(self.part(StorePart::Card), card, shape, Style::Card));
+        scene.add(Element::new(StorePart::Card.of(member), card, shape, Style::Card));
     }
 
-    /// Takes its room from the start of a line, and returns the place of its drum.
-    fn title(&self, scene: &mut Scene, line: &mut Rect) -> Rect {
-        let (theme, text) = (&self.theme, &self.painter.words.store);
-        let icon = line.take_left(theme.line_height).with_height(theme.line_height + theme.stroke);
-        let drum = Element::new(self.part(StorePart::Icon), icon, Shape::Drum, Style::Solid);
-        scene.add(drum.classes("drum"));
+    /// Takes its room from the start of a line.
+    fn title(&self, painter: &Painter, scene: &mut Scene, line: &mut Rect) {
+        let (theme, text, view) = (&painter.theme, &painter.words.store, self.view);
+        let icon = line
+            .take_left(theme.line_height)
+            .with_height((theme.line_height + theme.stroke).min(line.height()));
+        scene.add(
+            Element::new(StorePart::Icon.of(view.member), icon, Shape::Drum, Style::Solid)
+                .classes("drum"),
+        );
         line.take_left(theme.padding);
 
-        let tone = if self.size.is_figure { Tone::Muted } else { Tone::Ink };
-        let name = Text::words(text.title(self.view.member)).bold().emphasis(tone);
-        let medium = if self.view.medium == Medium::File { text.in_file } else { "" };
-        let medium = Text::words(medium).tone(Tone::Alarm);
-        let hidden = Text::note(match self.view.hidden_keys {
+        let name = Text::words(text.title(view.member)).bold();
+        let medium = Text::words(if view.medium == Medium::File { text.in_file } else { "" })
+            .tone(Tone::Alarm);
+        let hidden = Text::note(match view.hidden_keys {
             0 => String::new(),
             COUNTED_KEYS => text.countless_keys.into(),
             count => text.more_keys(count),
         });
-        let short = Text::literal(self.view.member).bold();
-        let wordings = [
+        let short = Text::literal(view.member).bold();
+        let wordings = vec![
             name.clone() + medium + hidden.clone(),
             name.clone() + hidden.clone(),
             short + hidden,
             name,
         ];
-        let place = self.write(scene, self.part(StorePart::Name), wordings, *line, Anchor::Start);
-        line.left = place.right + theme.margin;
-        icon
+        line.left =
+            self.write(painter, scene, StorePart::Name, wordings, *line, Anchor::Start).right
+                + theme.margin;
     }
 
-    /// Returns the wordings of what the corner says.
-    fn corner(&self) -> Vec<Text> {
-        if self.labels.corner.is_empty() {
-            others::wordings(self.painter.words, self.view)
-        } else {
-            self.labels.corner.clone()
-        }
-    }
-
-    fn blank(&self, scene: &mut Scene, reason: &str) {
-        let id = self.id(ElementKind::Blank(Axis::Revision));
-        self.write(scene, id, [Text::note(reason)], self.body, Anchor::Middle);
-    }
-
-    /// Returns the place of the name before a line. In a figure, it ends at the line.
-    fn name_frame(&self, line: Rect, gap: i32) -> (Rect, Anchor) {
-        let (gap, anchor) = if self.size.is_figure {
-            (self.theme.padding, Anchor::End)
-        } else {
-            (gap, Anchor::Start)
-        };
-        (Rect { right: self.scale.left - gap, ..line }, anchor)
-    }
-
-    /// Numbers the revisions that this store has.
-    fn axis(&self, scene: &mut Scene, keys: &Keys, line: Rect) {
+    fn axis(&self, painter: &Painter, scene: &mut Scene, frames: &StoreFrames, keys: &Keys) {
         if self.labels.omits_revisions {
             return;
         }
-        let theme = &self.theme;
-        let title = self.painter.words.store.revision.iter().map(|it| Text::note(*it));
-        let (frame, anchor) = self.name_frame(line, 0);
-        self.write(scene, self.id(ElementKind::Title(Axis::Revision)), title, frame, anchor);
+        let (theme, member) = (&painter.theme, self.view.member);
+        let frame = Rect { right: frames.scale.left, ..frames.axis };
+        let title =
+            theme.fit(painter.words.store.revision.iter().map(|it| Text::note(*it)), frame.width());
+        scene.add(theme.label(
+            ElementKind::Title(Axis::Revision).of(member),
+            &title,
+            frame,
+            Anchor::Start,
+        ));
 
-        let columns = self.view.columns.iter().enumerate();
-        for (position, column) in columns.filter(|(_, it)| it.from <= keys.revision) {
-            let (frame, to) = (self.scale.column(position, line), column.to.min(keys.revision));
-            let text = self.painter.range(column.from, to, frame.width() - theme.gap);
-            let is_lit = !column.is_fold() && self.view.lit.iter().any(|(_, it)| *it == to);
-            let text = if self.size.is_figure {
-                let is_subject = !self.view.removed.is_empty() && self.view.read_at.is_none();
-                let is_lit = is_lit || is_subject && column.is(Some(keys.compacted));
-                let text = if column.is_fold() { text } else { text.bold() };
-                text.tone(if is_lit { Tone::Hue } else { Tone::Muted })
-            } else {
-                text.tone(if is_lit { Tone::Hue } else { Tone::Ink })
-            };
-            let width = (theme.width(&text) + theme.padding).max(theme.button_height);
-            let rect = frame.at_most(width, theme.button_height);
+        let yours = self.view.lit.iter().map(|(_, revision)| *revision).collect();
+        let (axis, scale, member) = (Axis::Revision, frames.scale, Some(member));
+        Numbers { axis, scale, member, last: keys.revision, yours, conflict: None }.draw(
+            painter,
+            scene,
+            frames.axis,
+        );
+    }
 
-            let id = self.id(ElementKind::Number(Axis::Revision, to));
-            let mut number = theme.tile(id, &[text], Style::Clear, rect).shape(Shape::Round);
-            if column.is_fold() {
-                number.id = self.id(ElementKind::Span(Axis::Revision, column.from));
-                number = number.takes(Axis::Revision, column.from..=to, Exit::Folded);
-            }
-            scene.add(number.hue(Hue::You).beat(Beat::Apply));
+    /// Draws a key's name, its line, and after that a picture's note above its lease.
+    fn key(
+        &self,
+        painter: &Painter,
+        scene: &mut Scene,
+        frames: &StoreFrames<'a>,
+        position: usize,
+        history: &'a History,
+    ) {
+        let (theme, member, key) = (&painter.theme, self.view.member, &history.key);
+        let line = frames.line(position);
+        let frame = Rect { right: frames.scale.left - theme.gap, ..line };
+        let name = theme.fit(self.key_names(painter, position, history), frame.width());
+        let name =
+            theme.label(ElementKind::Key(key.clone()).of(member), &name, frame, Anchor::Start);
+        scene.add(Element {
+            hint: label::key(key),
+            ..name.aliases(Label::of_put(key, None).aliases())
+        });
+        self.key_line(frames, history).draw(
+            painter,
+            scene,
+            line.with_height(line.height() * 8 / 9),
+        );
+
+        let mut after = Rect { left: frames.notes_x, ..line };
+        if let Some(note) = self.labels.notes.get(position).filter(|it| !it.is_empty()) {
+            let frame =
+                after.take_top(after.height() / if history.lease.is_some() { 2 } else { 1 });
+            self.write(
+                painter,
+                scene,
+                StorePart::Note(key.clone()),
+                note.clone(),
+                frame,
+                Anchor::Start,
+            );
         }
-    }
-
-    /// Shades the revisions that can't be read any more, up to a line.
-    fn wall(&self, scene: &mut Scene, keys: &Keys) {
-        let Some(past) = self.past(keys) else { return };
-        let shade = Element::new(self.id(ElementKind::Compacted), past, Shape::Box(0), Style::Veil);
-        let shade = shade.hue(Hue::Grey).takes(Axis::Revision, 0..=keys.compacted, Exit::Compacted);
-        scene.add(shade.beat(Beat::Commit));
-
-        let half = self.theme.stroke;
-        let line = Rect { left: past.right - half, right: past.right + half, ..past };
-        let wall = Element::new(self.part(StorePart::Wall), line, Shape::Round, Style::Solid);
-        scene.add(wall.hue(blue_if(self.size.is_figure)).beat(Beat::Commit));
-    }
-
-    fn past(&self, keys: &Keys) -> Option<Rect> {
-        let right = self.scale.start_of(keys.compacted);
-        (keys.compacted > 0).then_some(Rect { left: self.scale.left, right, ..self.body })
+        if let Some(lease) = &history.lease {
+            let timekeeper = self.view.timekeeper.filter(|leader| *leader != member);
+            let after = after.align(
+                after.width().min(theme.px(LEASE_WIDTH)),
+                after.height(),
+                Anchor::Start,
+            );
+            LeaseGauge { member, lease, key: Some(key), timekeeper }.draw(painter, scene, after);
+        }
     }
 }

@@ -256,6 +256,11 @@ impl State {
                 GestureMsg::Send(composer.with_verb(verb).at_member(member.or(composer.member)))
             }
             Gesture::Point(pointed) => GestureMsg::Point(Some(pointed)),
+            Gesture::Unfold(last) => {
+                let action = recent_acts(self.lab.timeline()).next().map(|act| act.moment);
+                self.ui.options.unfolded = Some((last, action));
+                return;
+            }
             Gesture::ShowStore(member) => {
                 let chosen = &mut self.ui.options.choice.store;
                 *chosen = if *chosen == Some(member) { None } else { Some(member) };

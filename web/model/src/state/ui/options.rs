@@ -33,6 +33,8 @@ pub struct Options {
     pub tables: bool,
     /// Without a choice, a story shows the half that its step is about.
     pub half: Option<Half>,
+    /// The last revision of the fold that is open, and the moment of the last action before it was opened.
+    pub unfolded: Option<(i64, Option<MomentId>)>,
 }
 
 /// Which lines the visitor wants to see, and how.

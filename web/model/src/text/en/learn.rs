@@ -60,10 +60,12 @@ words! {
         command: "Command";
         prepare: "Put it at the prompt";
         moves(moves: usize): { 1 => "{moves} move", _ => "{moves} moves" };
-        /// The words in the topics' signs, which have `{0}` for the first.
-        sign_words: [
-            "a majority ✓", "read index?", "wait for 16", "watches", "is frozen", "is next", "the lock",
-            "1 s left", "Database", "new", "runs", "learner",
-        ];
+        /// The words in the topics' signs.
+        sign_majority: "a majority ✓";
+        sign_read_index: "read index?";
+        sign_wait: "wait for 16";
+        sign_database: "Database";
+        sign_new: "new";
+        sign_runs: "runs";
     }
 }

@@ -9,8 +9,7 @@ words! {
     pub struct SignsWords {
         what: "What";
         messages: "Messages";
-        messages_more: "On the ring, a message says what it wants, or is a dot if it’s routine. In the rows, it has one of these signs.";
-        members: "Members";
+        members: "Members and clients";
         around: "Around them";
         written: "In a message’s details";
         /// The paper's name for a message, and what the message says.
@@ -45,28 +44,32 @@ words! {
         ];
         leader: "leader: filled, with a crown";
         follower: "follower";
-        pre_candidate: "pre-candidate: asks whether it would be elected";
-        candidate: "candidate: asks for votes";
+        candidate: "candidate: asks for votes, or first whether it would get them";
         learner: "learner: gets the log but has no vote";
         crashed: "not running";
         timer: "election timer: the dark part is left. Each heartbeat refills it; when it’s empty, the \
             member asks for votes";
-        log: "the end of a log: committed, on this member’s disk, only in its memory";
-        term: "a new colour means a new term";
         lost: "a message was lost here";
         cut: "a link that’s cut";
         held: "a link that holds its packets back";
-        term_number: "a member’s term";
         plug: "the plug: your requests go to this member";
         scissors: "cuts the network; it appears when you point between two rows";
         store: "Log and store";
-        index: "an index: an entry’s place in the log";
-        revision: "a revision: one change of the store";
-        term_start: "the empty entry with which a leader begins its term";
+        term_start: "the empty entry with which a leader begins its term. Each term has its own colour";
         drum: "a member’s store. Click it to see that store large";
-        put: "a put";
         delete: "a delete, which ends a generation";
         generation: "a generation: one life of a key";
-        lease: "this key has a lease";
+        lease: "the time that a key’s lease has left";
+        watcher: "a watcher, at the revision that it waits for";
+        you: "you";
+        client: "another client";
+        committed: "an entry that this member knows to be committed";
+        stored: "an entry on this member’s disk. It doesn’t know of a commit";
+        in_memory: "an entry that is only in this member’s memory";
+        missing: "a committed entry that this member lacks";
+        carries: "it carries a value";
+        asks: "it asks";
+        answers: "it answers";
+        routine: "it’s routine, such as a heartbeat";
     }
 }

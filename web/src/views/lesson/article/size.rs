@@ -2,10 +2,9 @@
 
 use crate::views::pictures::{inside, modules};
 use figures::{
-    layouts::{members, ring, roles, rows},
+    layouts::{members, ring, roles, rows, store},
     omitted::{Diagram, Omitted},
     scene::Theme,
-    widgets::store,
 };
 use model::{
     present::figure::FigurePlan,
@@ -62,9 +61,7 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
             Diagram::Members => members::height(theme, omitted, width),
             Diagram::Modules => modules::height(theme, width),
         },
-        Level::Cluster if let Some(lone) = omitted.lone_store => {
-            store::figure::height(theme, lone, width)
-        }
+        Level::Cluster if let Some(lone) = omitted.lone_store => store::height(theme, lone, width),
         Level::Cluster if ring::is_triangle(omitted, drawn(omitted)) => {
             ring::triangle_height(theme, width)
         }
@@ -72,9 +69,7 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
         Level::Cluster if drawn(omitted) <= 3 && !is_narrow(width) => SMALL_RING_HEIGHT,
         Level::Rows => rows(omitted),
         Level::Terms => TERMS_AXIS_HEIGHT + TERMS_ROW_HEIGHT * drawn(omitted) as i32,
-        Level::Member if rows::figure::is_machine(omitted) => {
-            rows::figure::machine_height(theme, omitted, width)
-        }
+        Level::Member if rows::is_machine(omitted) => rows::machine_height(theme, omitted, width),
         // a story is in the rows while it's between members
         Level::Member => inside::figure_height(theme, omitted, width).max(rows(omitted)),
         Level::Cluster | Level::Lanes | Level::Programs | Level::Part(_) | Level::Tool(_) => most,

@@ -5,9 +5,9 @@ use account::answer::Answer;
 use figures::{
     read::{request::Request, staging::CardId},
     scene::{
-        Anchor, Beat, Element, ElementKind, Em, Hue, Inner, Point, Rect, Ring, Scene, Shape, Style,
-        Text, Tone,
+        Beat, Element, ElementKind, Em, Hue, Inner, Point, Rect, Scene, Shape, Style, Text, Tone,
     },
+    widgets::ClientFigure,
 };
 
 /// From the top of the memory to the middle of the circle. Your answer needs that much above you.
@@ -49,13 +49,9 @@ impl Drawing<'_> {
     pub(super) fn client(&self, scene: &mut Scene, request: Option<&Request>) {
         let Some(you) = self.you() else { return };
         let (theme, circle) = (&self.theme, self.circle());
-        scene.add(Element::new(Ring::You.shared(), you, Shape::Person, Style::Solid).hue(Hue::You));
-        if !self.layout.is_narrow {
-            let name = Text::words(self.painter.words.ring.you).bold().tone(Tone::Hue);
-            let frame = you.below(theme.chip_pitch());
-            let name = theme.label(self.id(Inner::ClientName), &name, frame, Anchor::Middle);
-            scene.add(name.hue(Hue::You));
-        }
+        let name =
+            (!self.layout.is_narrow).then(|| you.below(theme.chip_pitch()).shrink_x(-theme.gap));
+        ClientFigure::YOU.draw(&self.painter, scene, you, name);
 
         // a wire to this member would be untrue while you're talking to another one
         if request.is_some_and(|it| it.member != self.inside.member) {

@@ -12,7 +12,7 @@
 //!          ╰─────────────────────────────────────────╯
 //! ```
 
-use super::{database, key_index, leases, raft, wal, watchers};
+use super::{database, hints::FOLD_WIDTH, key_index, leases, raft, wal, watchers};
 use crate::views::pictures::inside::Hints;
 use engine::{lab::insight::story::Kind, sim::World};
 use figures::{
@@ -24,7 +24,6 @@ use figures::{
         staging::{CardId, staging},
     },
     scene::{Em, Flex, Point, Rect, Theme},
-    widgets::FOLD_WIDTH,
 };
 use model::stable_sort::Order;
 

@@ -10,15 +10,15 @@
 //! # Adding a card inside a member
 //!
 //! 1. Add its `CardId` and the close-up that it opens to
-//!    `web/model/src/present/pictures/parts/staging.rs`. A story only unfolds the card if
+//!    `web/figures/src/read/staging.rs`. A story only unfolds the card if
 //!    `stagings!` names it for a step.
-//! 2. Compute its values in `web/model/src/present/pictures/inside/`.
+//! 2. Compute its values in `web/figures/src/read/inside/`.
 //! 3. Place it in `BY_RANK`, `BY_GAIN` and `Plan::column` in `views/pictures/inside/layout.rs`. The
 //!    compiler asks for its height, its contents, its summary and its words.
-//! 4. Add its identities to `Inner` in `web/model/src/scene/id.rs`, its keys to
-//!    `web/model/src/present/pictures/rows/names.rs`, and its arrows to
+//! 4. Add its identities to `Inner` in `web/figures/src/scene/id.rs`, its keys to
+//!    `web/figures/src/read/entry/names.rs`, and its arrows to
 //!    `views/pictures/inside/links.rs`.
-//! 5. Let a lesson leave it out, in `web/model/src/present/pictures/parts/omitted.rs`. The eight
+//! 5. Let a lesson leave it out, in `web/figures/src/omitted.rs`. The eight
 //!    bits of `Omitted::cards` are all in use.
 //! 6. Test it in `web/tests/rows/opened.rs`.
 
@@ -27,6 +27,7 @@ mod client;
 pub mod closeup;
 mod database;
 mod handles;
+mod hints;
 mod key_index;
 mod layout;
 mod leases;
@@ -42,7 +43,6 @@ mod watchers;
 use figures::{
     Picture,
     handles::HandleBuilder,
-    layouts::LayoutHints,
     options::Opened,
     read::{
         Row, Rows, Source,
@@ -50,14 +50,13 @@ use figures::{
         inside::{Inside, cues::CardCues, your_request},
         staging::CardId,
     },
-    scene::{Id, Inner, Scene, Theme},
-    widgets::Painter,
+    scene::{Axis, Id, Inner, Rect, Scale, Scene, Theme},
+    widgets::{Numbers, Painter, Wall},
 };
-use layout::Layout;
+pub use hints::{Hints, Options};
 pub use layout::figure_height;
-use layout::{CardFrames, Detail};
+use layout::{CardFrames, Detail, Layout};
 use model::text::Words;
-use std::ops::Deref;
 
 #[derive(Clone, Copy)]
 struct Drawing<'a> {
@@ -71,33 +70,6 @@ struct Drawing<'a> {
     inside: &'a Inside,
     layout: &'a Layout,
     cues: CardCues,
-}
-
-/// What a member's inside is drawn with, besides the options of every picture.
-#[derive(Clone, Copy)]
-pub struct Options {
-    pub words: Words,
-    /// The cards that a lesson or the composed request is about. A story has its own.
-    pub subjects: &'static [CardId],
-    /// A text says what to look at, so that card gets the room.
-    pub has_subject: bool,
-    /// You stand beside the member.
-    pub has_client: bool,
-    /// A half without cards leaves its room to the other one.
-    pub fills_stage: bool,
-}
-
-pub struct Hints {
-    pub layout: LayoutHints,
-    pub options: Options,
-}
-
-impl Deref for Hints {
-    type Target = LayoutHints;
-
-    fn deref(&self) -> &LayoutHints {
-        &self.layout
-    }
 }
 
 /// Reads as much of a member as its cards have room for, and draws it.
@@ -197,6 +169,26 @@ impl Drawing<'_> {
             | CardId::Database => true,
         };
         !(card_id.is_on_disk() || self.inside.is_running && is_rebuilt)
+    }
+
+    /// Draws the numbers of an axis, unless a lesson leaves them out.
+    fn axis(&self, scene: &mut Scene, axis: Axis, scale: Scale, line: Rect) {
+        let omitted = self.rows.omitted;
+        let is_omitted = if axis == Axis::Index { omitted.indexes } else { omitted.revisions };
+        if !is_omitted {
+            Numbers::of_rows(self.rows, axis, scale).draw(&self.painter, scene, line);
+        }
+    }
+
+    /// Shades the revisions in a frame that can't be read any more.
+    fn compacted(&self, scene: &mut Scene, scale: Scale, frame: Rect) {
+        if let Ok(store) = &self.row.store {
+            Wall { member: self.inside.member, compacted: store.compacted, scale }.draw(
+                &self.painter,
+                scene,
+                frame,
+            );
+        }
     }
 
     fn id(&self, inner: Inner) -> Id {

@@ -10,7 +10,7 @@ use figures::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Em, Flight, Hue, Inner, MotionPath,
         Origin, Rect, Scale, Scene, Shape, Style, Text, Tone,
     },
-    widgets::member::state_word,
+    widgets::{Faces, Log, Member, member::state_word, message::dot},
 };
 use model::stable_sort::Order;
 
@@ -26,18 +26,12 @@ const PEER_COLUMNS: usize = 3;
 impl Drawing<'_> {
     pub(super) fn peers(&self, scene: &mut Scene) {
         let (theme, circle, mut line) = (&self.theme, self.circle(), self.layout.peers);
-        self.painter.member(scene, self.row, circle);
-        if line.height() == 0 {
-            let frame =
-                Rect { top: self.layout.memory.top, ..circle.shrink_x(-theme.tile_height / 2) };
-            self.painter.member_badges(
-                scene,
-                self.rows,
-                &self.row.member,
-                circle,
-                frame.clamp_x(self.hints.stage),
-            );
-        }
+        let has_crown = self.rows.has_roles() && !self.layout.is_narrow;
+        Member { has_crown, ..Member::button(self.painter.words, self.row) }.draw(
+            &self.painter,
+            scene,
+            circle,
+        );
         if self.hints.omitted.any_card() || line.height() == 0 {
             return;
         }
@@ -108,14 +102,9 @@ impl Drawing<'_> {
     fn peer(&self, scene: &mut Scene, row: &Row, mut frame: Rect) {
         let (theme, member) = (&self.theme, row.member.id);
         let place = frame.take_left(frame.height().min(frame.width()));
-        self.painter.member(
-            scene,
-            row,
-            Rect::square(
-                place.center(),
-                (theme.button_height + theme.stroke).min(place.width() - 2 * theme.stroke),
-            ),
-        );
+        let side = (theme.button_height + theme.stroke).min(place.width() - 2 * theme.stroke);
+        let peer = Member { has_crown: false, ..Member::button(self.painter.words, row) };
+        peer.draw(&self.painter, scene, Rect::square(place.center(), side));
         frame.take_left(theme.gap);
 
         let width = (theme.line_height + theme.stroke) * PEER_COLUMNS as i32;
@@ -132,9 +121,18 @@ impl Drawing<'_> {
         let strip = frame.take_left(width).with_height(theme.type_size);
         let scale = Scale::new(&self.rows.indexes[skipped..], PEER_COLUMNS, strip);
         for cell in row.log.iter().flat_map(|log| &log.cells) {
-            let Some(column) = cell.piece.column.checked_sub(skipped) else { continue };
+            let Some((column, entry)) =
+                cell.piece.column.checked_sub(skipped).zip(cell.entry.as_ref())
+            else {
+                continue;
+            };
             let rect = self.painter.in_column(scale.piece(Piece { column, ..cell.piece }, strip));
-            let square = self.painter.cell(self.rows, row, cell, rect).shape(Shape::Box(theme.gap));
+            let square = Log { rows: self.rows, row, scale, faces: Faces::Values }.entry(
+                &self.painter,
+                entry,
+                cell.safety,
+                rect,
+            );
             let origin =
                 if square.hue.is_yours() { square.origin.clone() } else { Origin::InPlace };
             scene.add(Element { captions: Vec::new(), origin, ..square });
@@ -166,12 +164,10 @@ impl Drawing<'_> {
             for entry in &message.entries {
                 let Some(rect) = scale.around(entry.index as i64, strip) else { continue };
                 let kind = ElementKind::Entry { index: entry.index, term: entry.term };
-                let copy = Element::new(
-                    kind.of(member),
-                    self.painter.in_column(rect),
-                    Shape::Round,
-                    Style::Dashed,
-                );
+                let copy = Element {
+                    rect: self.painter.in_column(rect),
+                    ..dot(&self.painter, kind.of(member))
+                };
                 let start =
                     self.layout.card(CardId::Log).map_or(self.layout.memory, |card| card.body);
                 let way = MotionPath::CubicBezier(CubicBezier::vertical(

@@ -20,6 +20,7 @@ use figures::{
         label::{self, Label},
     },
     scene::{Anchor, Beat, CubicBezier, Em, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
+    widgets::{EntryTile, Face},
 };
 use model::{
     present::pictures::closeup::{
@@ -141,7 +142,11 @@ fn log(out: &mut CloseUpBuilder, server: &EtcdServer, txns: &[Txn], sheet: Rect)
             theme.tile_height - theme.gap,
         );
         let name = format!("entry {}", entry.index);
-        let element = out.painter.entry(out.id(Layer::Elements, &name), &entry, safety, rect);
+        let element = EntryTile::new(&entry, safety, Face::KeyAndValue).element(
+            &out.painter,
+            out.id(Layer::Elements, &name),
+            rect,
+        );
         let stem = CubicBezier::straight(
             rect.center_bottom(),
             Point { x: rect.center_x(), y: sheet.bottom + theme.margin },

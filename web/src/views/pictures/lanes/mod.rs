@@ -29,7 +29,7 @@ use figures::{
         Anchor, Control, Element, ElementKind, Em, Hue, Layer, Point, Rect, Scene, Style, Text,
         Theme, Tone,
     },
-    widgets::member::{body, state_word},
+    widgets::{Member, member::state_word},
 };
 use model::{
     present::pictures::lanes::{Activity, Bar, LanesView, side},
@@ -153,7 +153,8 @@ impl LanesBuilder<'_> {
                 }
                 Peer::Member(id) if let Some(member) = frame.member(id) => {
                     let name = format!("{id}, {}", state_word(self.words.pictures(), member));
-                    let mut circle = body(member, circle).control(Control::Button(name));
+                    let mut circle =
+                        Member::new(member).body(circle).control(Control::Button(name));
                     // at the start of a lane, the present role would pass for the first one
                     if self.view.steps().any(|it| matches!(it.kind, StepKind::Elected { .. })) {
                         circle = Element { style: Style::Outlined, hue: Hue::Grey, ..circle };

@@ -13,7 +13,7 @@ use figures::{
         Anchor, CubicBezier, Element, ElementKind, Flight, Hue, Id, Layer, MotionPath, Rect, Scene,
         Shape, Style, Text, Theme, Tone,
     },
-    widgets::Painter,
+    widgets::{Member, Painter},
 };
 use layout::Layout;
 use model::{
@@ -100,14 +100,9 @@ pub fn draw(
     }
     drawing.transfer(&mut scene);
     if let Some(row) = rows.row(opened.member) {
-        drawing.painter.member(&mut scene, row, layout.circle());
-        drawing.painter.crown_or_cross(
-            &mut scene,
-            &rows,
-            &row.member,
-            layout.circle(),
-            layout.whole,
-        );
+        let member =
+            Member { has_crown: rows.has_roles(), ..Member::button(drawing.painter.words, row) };
+        member.draw(&drawing.painter, &mut scene, layout.circle());
     }
     drawing.client(&mut scene, request);
     if let Some(request) = request {

@@ -5,7 +5,6 @@ use account::{answer::Answer, survey::servers};
 use engine::lab::script::TERMINAL;
 use figures::{
     read::{
-        clients::Client,
         entry::short_names::{Drawn, ShortNames, WrittenAt},
         log::Entry,
         request::Request,
@@ -14,6 +13,7 @@ use figures::{
         Anchor, CubicBezier, Element, ElementKind, Hue, Layer, Origin, Rect, Scene, Shape, Style,
         Text, Tone,
     },
+    widgets::{ClientFigure, EntryTile, Face},
 };
 use model::present::pictures::modules::{Cargo, Leg, Module};
 
@@ -31,10 +31,13 @@ impl Drawing<'_> {
     pub(super) fn client(&self, scene: &mut Scene, request: Option<&Request>) {
         let (painter, theme) = (&self.painter, &self.layout.theme);
         let id = request.map_or(TERMINAL, |it| it.client);
-        let client =
-            Client { id, member: None, is_paused: false, acts: true, request: None, events: None };
         let figure = self.layout.card(Module::Client);
-        scene.add(painter.client_figure(&client, figure, figure.below(theme.line_height)));
+        ClientFigure { id, is_paused: false }.draw(
+            painter,
+            scene,
+            figure,
+            Some(figure.below(theme.line_height).shrink_x(-theme.margin)),
+        );
 
         let Some(request) = request.filter(|it| it.has_ended() && self.is_answered()) else {
             return;
@@ -103,7 +106,8 @@ impl Drawing<'_> {
         if let Some(logged) = entries.find(|entry| request.is_in(entry)) {
             let entry =
                 Entry { term: logged.term, is_followed: true, ..Entry::unlogged(label.clone()) };
-            return painter.entry_with(id, &entry, self.modules.safety, vec![word], rect);
+            return EntryTile::new(&entry, self.modules.safety, Face::Value)
+                .element(painter, id, rect);
         }
         let tile = theme.tile(id, &[word.tone(Tone::Hue)], Style::Outlined, rect);
         tile.hue(Hue::You).aliases(label.aliases())

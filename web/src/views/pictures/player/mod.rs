@@ -24,7 +24,7 @@ use nodes::Nodes;
 use pointer::PointerInput;
 use std::{cell::RefCell, rc::Rc};
 pub use styles::PlainStyles;
-pub use tags::{markup, plain_markup, symbol};
+pub use tags::{illustration, markup, plain_markup, symbol};
 use yew::prelude::*;
 
 /// How the engine's time goes on from when the scene was read.

@@ -228,6 +228,14 @@ pub fn symbol(elements: &[Element], size: i32) -> Html {
     }
 }
 
+/// Draws a scene that doesn't move, as an illustration.
+pub fn illustration(scene: &Scene) -> Html {
+    html! {
+        <svg class="symbol" aria-hidden="true" style={dom::scaled_size(scene.width, scene.height)}
+            viewBox={format!("0 0 {} {}", scene.width, scene.height)}>{ for scene.elements.iter().map(resting) }</svg>
+    }
+}
+
 fn resting(element: &Element) -> Html {
     let pose = Pose::of(element.rect);
     html! {

@@ -8,7 +8,7 @@ use figures::{
     read::entry::label,
     scene::{Anchor, Control, StorePart, Style, Text, Tone},
     text::names,
-    widgets::store::{StoreFrames, StoreLabels},
+    widgets::store::{Store, StoreFrames, StoreLabels},
 };
 use model::{
     present::pictures::programs::store::{Etcd, Health, KeyView},
@@ -49,7 +49,6 @@ impl<'a> Canvas<'a> {
         let has_object = etcd.keys.iter().any(|it| it.key.starts_with(b"/registry/"));
         let footnotes = text.resource_version.iter().filter(|_| has_object);
         let labels = StoreLabels {
-            is_terse: false,
             source: None,
             corner: self.corner(etcd),
             names: etcd.keys.iter().map(|it| self.key_names(it)).collect(),
@@ -58,7 +57,8 @@ impl<'a> Canvas<'a> {
             omits_revisions: self.view.omitted.revisions,
         };
         let frames =
-            self.painter.store(&mut self.scene, store, &labels, self.layout.store_size, rect);
+            Store { view: store, labels: &labels, size: self.layout.store_size, has_card: true }
+                .draw(&self.painter, &mut self.scene, rect);
 
         let id = StorePart::Card.of(store.member);
         if let Some(card) = self.scene.elements.iter_mut().find(|it| it.id == id) {

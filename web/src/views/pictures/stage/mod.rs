@@ -17,7 +17,7 @@ use figures::{
     Picture,
     gesture::Verb,
     handles::HandleBuilder,
-    layouts::{LayoutHints, rows::figure::is_machine},
+    layouts::{LayoutHints, rows::is_machine},
     options::{Opened, Options},
     read::{
         Source,
@@ -81,9 +81,9 @@ pub fn picture_with(
     let inside = inside::Options {
         words,
         subjects,
-        has_subject: options.is_guided,
+        has_subject: stage::is_guided(state, &figure),
         has_client: mode.is_figure,
-        fills_stage: options.is_slide,
+        fills_stage: stage::is_slide(state),
     };
     draw(account, &figure, size, options, inside, disks.of_record(state.lab.record_id))
 }

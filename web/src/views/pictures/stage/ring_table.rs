@@ -89,7 +89,7 @@ fn store_table(words: Words, store: &StoreView) -> Html {
         let (revisions, value) = match change {
             Change::Put(value) => (piece.to.to_string(), label::value(value)),
             Change::Tombstone => (piece.to.to_string(), words.inside.deleted.into()),
-            Change::Folded(count) => (format!("{}–{}", piece.from, piece.to), words.store.changes(*count)),
+            Change::Folded(fold) => (format!("{}–{}", piece.from, piece.to), words.store.changes(fold.changes)),
         };
         html! {
             <tr translate="no"><th scope="row">{ label::key(key) }</th><td>{ value }</td><td class="mono">{ revisions }</td></tr>

@@ -3,7 +3,7 @@
 use crate::views::pictures::{content, details::Detail};
 use engine::{base::Index, lab::insight::member_log::MemberLog, sim::timeline::Timeline};
 use figures::{
-    layouts::rows::terms,
+    layouts::terms,
     options::Section,
     read::{
         Row, Rows,

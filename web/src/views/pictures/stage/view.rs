@@ -1,6 +1,6 @@
 //! Puts the picture on the page: the player with the right pace, and the entry that you've chosen.
 
-use super::{picture, shown_level, summary, table::terms_tables, tables};
+use super::{picture, summary, table::terms_tables, tables};
 use crate::{
     browser::measure,
     ui::{icon, send},
@@ -91,23 +91,14 @@ pub fn stage(
 /// Returns what a click on an element does.
 fn choose(rows: &Rows, options: &Options, on: &Callback<Msg>) -> Callback<Id> {
     let indexes = rows.indexes.clone();
-    let messages = rows.network.messages.clone();
+
     let options = options.clone();
     on.reform(move |Id { member, kind }| {
-        let carrier = |index, term| {
-            let mut coming = messages.iter().filter(|message| Some(message.to) == member);
-            coming.find(|it| {
-                it.entries.iter().any(|entry| entry.index == index && entry.term == term)
-            })
-        };
         let last_of = |index: i64| indexes.iter().find(|column| column.has(index)).map(|it| it.to);
         #[expect(clippy::wildcard_enum_match_arm, reason = "only these elements are controls")]
         let at = match kind {
-            ElementKind::Message(packet) | ElementKind::Ring(Ring::Packet(packet)) => {
+            ElementKind::Ring(Ring::Packet(packet)) => {
                 return Msg::Select(Selection::Packet(packet));
-            }
-            ElementKind::Entry { index, term } if let Some(message) = carrier(index, term) => {
-                return Msg::Select(Selection::Packet(message.packet.id));
             }
             ElementKind::Inner(Inner::Zone(card_id)) => return Msg::Show(Level::of_card(card_id)),
             ElementKind::Member => return Msg::MemberMenu(member),
@@ -163,8 +154,8 @@ fn halves(words: Words, state: &State, shown: Half, on: &Callback<Msg>) -> Html 
         let onclick = send(on, Msg::InspectAt(Options { half: Some(half), ..options.clone() }));
         html! { <button aria-pressed={(half == shown).to_string()} {onclick}>{ words.rows.half(half) }</button> }
     });
-    let place = if shown_level(state) == Level::Member { "beside-peers" } else { "beside-axis" };
-    html! { <span class={classes!("switch", "halves", place)}>{ for halves }</span> }
+
+    html! { <span class="switch halves">{ for halves }</span> }
 }
 
 /// The whole of each entry at the chosen index, and a field for any other index.

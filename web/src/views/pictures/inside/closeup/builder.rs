@@ -9,7 +9,7 @@ use figures::{
         Anchor, Control, Element, ElementKind, Em, Gauge, Hue, Id, Inner, Layer, Point, Rect,
         Shape, Style, Text, Theme, Tone,
     },
-    widgets::Painter,
+    widgets::{Bar, Painter},
 };
 use model::text::Words;
 use std::fmt::Display;
@@ -336,7 +336,7 @@ impl<'a> CloseUpBuilder<'a> {
 
     pub fn gauge(&mut self, gauge: Gauge, frame: Rect, (part, whole): (u64, u64), hue: Hue) {
         let (scene, member) = (&mut self.result.scene, self.source.machine.id);
-        self.painter.gauge(scene, member, gauge, frame, part, whole);
+        Bar::of_gauge(member, gauge, part, whole).draw(&self.painter, scene, frame);
         if let Some(level) =
             scene.elements.last_mut().filter(|it| it.id == Inner::Level(gauge).of(member))
         {

@@ -14,7 +14,7 @@ use figures::{
     omitted::Omitted,
     options::Choice,
     scene::{Element, ElementKind, Hue, Id, Inner, Layer, Rect, Scene},
-    widgets::member::{body, state_word},
+    widgets::{Member, member::state_word},
 };
 use model::{
     state::{
@@ -105,7 +105,7 @@ pub fn stage(
 }
 
 fn member_button(words: Words, member: &MemberView, omitted: Omitted, on: &Callback<Msg>) -> Html {
-    let mut circle = body(member, Rect::around(0, 0, CIRCLE, CIRCLE).expand(-1));
+    let mut circle = Member::new(member).body(Rect::around(0, 0, CIRCLE, CIRCLE).expand(-1));
     if let Hue::Term(term) = &mut circle.hue {
         *term = omitted.color_of(*term);
     }

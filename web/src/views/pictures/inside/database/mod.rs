@@ -21,7 +21,7 @@ use figures::{
         Tone,
     },
     text::measure::count,
-    widgets::{blue_if, origin_of_revision},
+    widgets::{Bar, DatabaseRow, blue_if, origin_of_revision},
 };
 
 pub(super) fn batch_heights(theme: &Theme) -> Heights {
@@ -127,31 +127,24 @@ impl Drawing<'_> {
         let is_followed = self.cues.database.lights_your_row
             && !piece.is_folded
             && self.rows.followed_revision_at(self.inside.member) == Some(piece.to);
-        let style = match tile.count {
-            Some(0) => Style::Hollow,
-            _ if card_id == CardId::Batch => Style::Dashed,
-            _ if tile.is_doomed => Style::Wash,
-            _ if is_followed => Style::Solid,
-            _ if piece.is_folded => Style::Folded,
-            _ => Style::Band,
-        };
 
         let inner =
             if piece.is_folded { Inner::Rows { from: piece.from } } else { Inner::Row(piece.to) };
-        let mut lines = self.tile_lines(tile, rect);
-        if tile.is_doomed || is_followed {
-            lines = lines.into_iter().map(|line| line.tone(Tone::Hue)).collect();
-        }
-        let element = self.theme.tile(self.id(inner), &lines, style, rect);
+        let (id, lines) = (self.id(inner), self.tile_lines(tile, rect));
+        let hue = if tile.is_doomed { Hue::Alarm } else { blue_if(is_followed) };
+        let element = match tile.count {
+            Some(0) => self.theme.tile(id, &lines, Style::Hollow, rect),
+            _ => DatabaseRow { is_saved: card_id != CardId::Batch, hue }.element(
+                &self.painter,
+                id,
+                lines,
+                rect,
+            ),
+        };
         let element = element.aliases(tile.rows.iter().flat_map(|(_, label)| label.aliases()));
         // a database from the leader comes before the key index that is built from it
         let beat = if self.cues.database.is_from_leader { Beat::Send } else { Beat::Apply };
-        let hue = if tile.is_doomed { Hue::Alarm } else { blue_if(is_followed) };
-        element
-            .hue(hue)
-            .origin(origin_of_revision(self.row, piece.to))
-            .beat(beat)
-            .changes(Beat::Notify)
+        element.origin(origin_of_revision(self.row, piece.to)).beat(beat).changes(Beat::Notify)
     }
 
     /// Returns a row's revision, its key and its value. With less room, the key goes first.
@@ -246,13 +239,10 @@ impl Drawing<'_> {
             theme.label(self.id(Inner::Pages), &text, line, Anchor::Start).changes(Beat::Notify),
         );
         line.take_left(theme.width(&text) + theme.padding);
-        self.painter.gauge(
+        Bar::of_gauge(self.inside.member, Gauge::Pages, used_pages, used_pages + free_pages).draw(
+            &self.painter,
             scene,
-            self.inside.member,
-            Gauge::Pages,
             line,
-            used_pages,
-            used_pages + free_pages,
         );
     }
 }

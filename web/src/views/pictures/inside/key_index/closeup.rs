@@ -448,26 +448,21 @@ impl History<'_> {
         Rect { left: self.cell_of(column.from, line).center_x() + theme.padding, right, ..line }
     }
 
-    /// Hatches the revisions that can't be read any more, or marks those that a compaction is about to remove.
+    /// Shades the revisions that can't be read any more, or marks those that a compaction is about to remove.
     fn compacted(&self, out: &mut CloseUpBuilder, frame: Rect, line: Rect) {
         let (text, compacted) = (&out.words.closeup, self.read.store.compact_revision());
         let before = |revision| Rect { right: self.cell_of(revision, frame).left, ..frame };
         if compacted > 0 {
-            let hatch = out
+            let shade = out
                 .shape(
                     Layer::Lines,
                     "compacted",
                     Rect { top: frame.center_y() - out.theme.line_height, ..before(compacted) },
-                    Shape::Hatch,
-                    Style::Thin,
+                    Shape::Box(0),
+                    Style::Veil,
                 )
                 .hue(Hue::Grey);
-            out.add(
-                hatch
-                    .takes(Axis::Revision, 0..=compacted, Exit::Compacted)
-                    .classes("pale")
-                    .beat(Beat::Apply),
-            );
+            out.add(shade.takes(Axis::Revision, 0..=compacted, Exit::Compacted).beat(Beat::Apply));
         }
 
         let (revision, words, tone) = match self.compaction {

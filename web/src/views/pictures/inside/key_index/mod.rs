@@ -5,13 +5,20 @@ mod table;
 mod tree;
 
 use super::{Drawing, layout::Heights};
+use engine::base::stable_sort::Order;
 use figures::{
-    read::{Blank, inside::cues::Limit, staging::CardId, store::KEYS},
+    read::{
+        Blank,
+        entry::label::Label,
+        inside::cues::Limit,
+        staging::CardId,
+        store::{History, KEYS},
+    },
     scene::{
         Anchor, Axis, Beat, Element, ElementKind, Hue, Inner, Rect, Scale, Scene, Shape, Style,
         Text, Theme, Tone,
     },
-    widgets::{KeyLine, Values},
+    widgets::{KeyLine, Marks, origin_of_revision},
 };
 
 /// A higher card has more.
@@ -59,19 +66,20 @@ impl Drawing<'_> {
         let above = Rect { top: block.top - theme.line_height, bottom: block.top, ..block };
         let axis = block.take_top(axis_height);
         self.revision_axis(scene, scale, axis);
-        painter.compacted(scene, self.row, scale, axis.union(block));
-        if let Some((key, history)) = rows.keys.first().zip(store.histories.first()) {
-            let first = KeyLine {
-                rows,
-                row: self.row,
-                key,
+        self.compacted(scene, scale, block);
+        let mut histories =
+            Vec::from_iter(store.histories.iter().filter(|it| !it.changes.is_empty()));
+        histories.truncate((block.height() / theme.chip_pitch()) as usize);
+        histories.order_by_key(|history| &history.key);
+        let (pitch, mut lines) =
+            ((block.height() / histories.len().max(1) as i32).min(theme.tile_height), block);
+        for history in histories {
+            self.key_line(
+                scene,
                 history,
-                values: Values::None,
                 scale,
-                frame: block,
-                present_x: scale.right,
-            };
-            painter.key_lines(scene, &first, block);
+                lines.take_top(pitch).with_height(pitch - theme.gap),
+            );
         }
 
         let Some(Limit::Read(limit) | Limit::Compaction(limit)) = self.cues.limit else { return };
@@ -98,9 +106,38 @@ impl Drawing<'_> {
         );
     }
 
+    /// Draws a key's name before a scale, and its generations on it.
+    fn key_line(&self, scene: &mut Scene, history: &History, scale: Scale, line: Rect) {
+        let (theme, member, key) = (&self.theme, self.inside.member, &history.key);
+        let frame = Rect { right: scale.left - theme.padding, ..line };
+        let name = theme.fit(self.painter.key_wordings(key), frame.width());
+        let name = theme.label(ElementKind::Key(key.clone()).of(member), &name, frame, Anchor::End);
+        scene.add(name.aliases(Label::of_put(key, None).aliases()));
+
+        let reads_other_key = self
+            .rows
+            .request
+            .as_ref()
+            .is_some_and(|it| it.read.is_some() && it.key.as_ref() != Some(key));
+        let lit =
+            Vec::from_iter(self.rows.followed_revision_at(member).filter(|_| !reads_other_key));
+        let origin = origin_of_revision(self.row, history.modified);
+        KeyLine {
+            member,
+            history,
+            scale,
+            marks: Marks::Revisions,
+            end_x: scale.right,
+            lit,
+            removed: &[],
+            origin,
+        }
+        .draw(&self.painter, scene, line);
+    }
+
     pub(super) fn revision_axis(&self, scene: &mut Scene, scale: Scale, axis: Rect) {
         let theme = &self.theme;
-        self.painter.axis(scene, self.rows, Axis::Revision, scale, axis);
+        self.axis(scene, Axis::Revision, scale, axis);
         let corner = Rect { right: scale.left - theme.padding, ..axis };
         let name = theme.fit([Text::literal("revision").tone(Tone::Muted)], corner.width());
         scene.add(theme.label(

@@ -6,12 +6,9 @@ mod table;
 
 use super::{Drawing, layout::Heights};
 use figures::{
-    read::{entry::label, inside::leases::Lease, staging::CardId},
-    scene::{
-        Anchor, Beat, CubicBezier, Element, ElementKind, Gauge, Hue, Inner, Point, Rect, Scene,
-        Shape, Style, Theme,
-    },
-    widgets::blue_if,
+    read::{inside::leases::Lease, staging::CardId},
+    scene::{Beat, CubicBezier, Element, ElementKind, Inner, Point, Rect, Scene, Style, Theme},
+    widgets::{LeaseGauge, blue_if},
 };
 
 pub(super) fn heights(theme: &Theme, is_visited: bool) -> Heights {
@@ -35,52 +32,24 @@ impl Drawing<'_> {
     }
 
     fn lease(&self, scene: &mut Scene, lease: &Lease, rect: Rect) {
-        let theme = &self.theme;
-        let hue = if lease.seconds_left() == Some(0) {
-            Hue::Alarm
-        } else {
-            blue_if(self.rows.focus.lease == Some(lease.id))
-        };
-        let mut line = rect.shrink_x(theme.padding);
-        let time = theme.fit(self.painter.lease_time(lease), line.width());
-        let plate = Element::new(self.id(Inner::Lease(lease.id)), rect, Shape::Round, Style::Card);
-        let plate = theme.write(
-            plate,
-            &time,
-            line.take_right(theme.width(&time) + theme.padding),
-            Anchor::End,
-        );
-        scene.add(plate.hue(hue).aliases([label::lease(lease.id)]).beat(Beat::Apply));
-
-        if let Some(left) = lease.left {
-            self.painter.gauge(
-                scene,
-                self.inside.member,
-                Gauge::Lease(lease.id),
-                line,
-                left.us(),
-                (lease.ttl as u64).saturating_mul(1_000_000),
-            );
-        }
+        let member = self.inside.member;
+        LeaseGauge { member, lease, key: None, timekeeper: None }.draw(&self.painter, scene, rect);
     }
 
     /// Draws a line from each lease to the living generations of its keys.
     pub(super) fn ties(&self, scene: &mut Scene) {
         for lease in &self.inside.leases.shown {
-            let Some(&Element { rect, hue, .. }) = scene.find(&self.id(Inner::Lease(lease.id)))
-            else {
+            let hue = blue_if(self.rows.focus.lease == Some(lease.id));
+            let Some(&Element { rect, .. }) = scene.find(&self.id(Inner::Lease(lease.id))) else {
                 continue;
             };
             for key in &lease.keys {
                 let is_band = |element: &&Element| matches!(&element.id.kind, ElementKind::Generation { key: own, .. } if own == key);
                 let Some(band) = scene.elements.iter().rfind(is_band) else { continue };
 
-                // it ends at the key's clock
                 let x = band.rect.right - self.theme.line_height;
-                let tie = CubicBezier::vertical(
-                    Point { x, y: rect.bottom },
-                    Point { x, y: band.rect.top },
-                );
+                let tie =
+                    CubicBezier::vertical(rect.center_bottom(), Point { x, y: band.rect.top });
                 scene.add(
                     Element::curve(self.id(Inner::Tie(key.clone())), tie, Style::Faint)
                         .hue(hue)

@@ -20,6 +20,7 @@ use figures::{
         Anchor, Beat, Em, Hue, Layer, Origin, Rect, Shape, Style, Text, Tone,
         columns::{Column, columns},
     },
+    widgets::{EntryTile, Face},
 };
 use model::{present::pictures::closeup::focus::short_names, stable_sort::Order};
 
@@ -173,8 +174,11 @@ impl<'a> Logs<'a> {
             let (cell, index) = (self.cell(out, at, row), column.from);
             if let Some((entry, safety)) = entry {
                 let id = out.id(Layer::Elements, format!("entry {index}"));
-                let element =
-                    out.painter.entry(id, entry, *safety, cell.shrink_x(out.theme.stroke));
+                let element = EntryTile::new(entry, *safety, Face::KeyAndValue).element(
+                    &out.painter,
+                    id,
+                    cell.shrink_x(out.theme.stroke),
+                );
                 out.add(
                     element
                         .aliases([format!("entry {index}")])

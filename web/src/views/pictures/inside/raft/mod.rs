@@ -1,19 +1,31 @@
 //! The cards of the requests and of Raft's log.
 
+mod captions;
 pub(super) mod closeup;
 mod node;
 pub mod table;
 
 use super::{
     Drawing,
+    hints::{FOLD_WIDTH, INTERNAL_WIDTH},
     layout::{CardFrames, Detail, Heights},
 };
 use account::cluster::tally::Topic;
 use figures::{
     options::Half,
-    read::{Blank, request::Progress, staging::CardId},
-    scene::{Anchor, Axis, Point, Rect, Scale, Scene, Theme},
-    widgets::{FOLD_WIDTH, INTERNAL_WIDTH, TallyBox},
+    read::{
+        Blank,
+        request::{Progress, Request, Trip},
+        staging::CardId,
+    },
+    scene::{
+        Anchor, Axis, Beat, CubicBezier, Element, Flight, MotionPath, Origin, Point, Rect, Ring,
+        Scale, Scene, Theme,
+    },
+    widgets::{
+        Faces, Log, TallyBox,
+        message::{Cargo, dot},
+    },
 };
 
 /// The columns that the shortest log needs.
@@ -79,8 +91,45 @@ impl Drawing<'_> {
                 card.rect = frame.align(card.rect.width(), frame.height(), Anchor::End);
             }
             let start = self.hints.origin_of(request, line.center_y());
-            self.painter.deliver(scene, self.rows, request, card, start);
+            self.deliver(scene, request, card, start);
         }
+    }
+
+    /// Adds a request that comes from its client at `start`, and the answer that goes back there.
+    fn deliver(&self, scene: &mut Scene, request: &Request, card: Element, start: Point) {
+        // it sets out beside the client's card, and not on top of it
+        let (rows, start) = (self.rows, Point { x: start.x + card.rect.width() / 2, ..start });
+        let route = CubicBezier::via_x(start, start.x.max(0), card.rect.center());
+        let flight = |way, trip: &Trip| Flight {
+            way: MotionPath::CubicBezier(way),
+            sent: trip.sent,
+            due: trip.due,
+        };
+
+        match &request.progress {
+            Progress::Sent(trip) => return scene.add(card.flying(flight(route, trip), rows.now)),
+            Progress::Waiting(_) => return scene.add(card.origin(Origin::Along(route))),
+            Progress::Returning(trip, _) if rows.holds_back(trip.sent) => {}
+            Progress::Returning(trip, answer) if rows.narration.is_slow => {
+                let text = self.theme.fit([self.painter.answer(answer)], card.rect.width());
+                let cargo = Cargo { text, is_answer: true, heading: Point { x: -1, y: 0 } };
+                let message = cargo.element(&self.painter, Ring::Packet(trip.packet).shared(), 0);
+                let half = message.rect.width() / 2;
+                let way = CubicBezier::straight(
+                    Point { x: card.rect.left - half, y: card.rect.center_y() },
+                    Point { x: half, ..start },
+                );
+                scene.add(message.hue(card.hue).flying(flight(way, trip), rows.now));
+            }
+            Progress::Returning(trip, _) if rows.script.is_none() => {
+                let message = dot(&self.painter, Ring::Packet(trip.packet).shared()).hue(card.hue);
+                scene.add(
+                    message.flying(flight(route.reversed(), trip), rows.now).beat(Beat::Answer),
+                );
+            }
+            Progress::Returning(..) | Progress::Ended(_) => {}
+        }
+        scene.add(card);
     }
 
     /// Draws the log. With room, it has its tally above it and captions below it.
@@ -106,10 +155,12 @@ impl Drawing<'_> {
             }
             block.take_top(theme.padding);
         }
-        painter.axis(scene, self.rows, Axis::Index, scale, block.take_top(axis));
+        self.axis(scene, Axis::Index, scale, block.take_top(axis));
 
         let entries = block.take_top(theme.tile_height);
-        painter.log(scene, self.rows, self.row, scale, entries);
+        Log { rows: self.rows, row: self.row, scale, faces: Faces::Keys }
+            .draw(painter, scene, entries);
+        self.applied_mark(scene, scale, entries);
         self.vacant_columns(scene, CardId::Log, scale, scale.columns.len(), entries);
 
         block.take_top(theme.padding);
@@ -119,7 +170,7 @@ impl Drawing<'_> {
         if self.row.log.as_ref().is_ok_and(|log| log.last == log.setup_end) {
             self.purpose(scene, CardId::Log, block.translate(Point { x: 0, y: theme.gap }));
         } else {
-            painter.log_captions(scene, self.rows, self.row, scale, block);
+            self.log_captions(scene, scale, block);
         }
     }
 

@@ -23,6 +23,7 @@ use figures::{
         columns::{Column, around, columns},
     },
     text::{measure, size},
+    widgets::{File, FileState, blue_if},
 };
 use model::present::pictures::closeup::{
     focus::short_names,
@@ -291,13 +292,9 @@ fn file(
         [name.clone() + Text::note(entries), name, out.painter.range(from, to, top.width())],
         top.width(),
     );
-    let (style, hue) = if is_chosen { (Style::Wash, Hue::You) } else { (Style::Folded, Hue::Grey) };
-    let mut sheet = Element::new(
-        Inner::Segment(first.seq).of(out.source.machine.id),
-        rect,
-        Shape::File(theme.line_height),
-        style,
-    );
+    let state = if last.released { FileState::Released } else { FileState::InUse };
+    let id = Inner::Segment(first.seq).of(out.source.machine.id);
+    let mut sheet = File { state }.element(&out.painter, id, &[], rect);
     sheet = theme.write(sheet, &title, top, Anchor::Start);
     sheet = theme.write(
         sheet,
@@ -307,7 +304,7 @@ fn file(
     );
     sheet.hint.clone_from(&last.file);
     let sheet = sheet
-        .hue(hue)
+        .hue(blue_if(is_chosen))
         .classes(if is_chosen { "chosen" } else { "" })
         .aliases([last.file.clone(), format!("{} / {}", size(last.written), size(last.len))]);
     // a file fills before it closes, and closes before the next one begins
@@ -317,7 +314,12 @@ fn file(
         Choice { of: next.and(Some(last.seq)), ..Choice::default() },
     );
     let drawn = out.result.scene.elements.len();
-    out.gauge(Gauge::Segment(first.seq), bar, (percent, 100), hue);
+    out.gauge(
+        Gauge::Segment(first.seq),
+        bar,
+        (percent, 100),
+        if is_chosen { Hue::You } else { Hue::Grey },
+    );
     for part in &mut out.result.scene.elements[drawn..] {
         (part.beat, part.change) = (Beat::Answer, Beat::Room);
     }

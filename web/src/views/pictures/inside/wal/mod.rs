@@ -18,7 +18,7 @@ use figures::{
         Anchor, Beat, Element, ElementKind, Gauge, Inner, Origin, Rect, Scene, Style, Text, Theme,
         Tone,
     },
-    widgets::style_of,
+    widgets::{Bar, EntryTile, Face},
 };
 
 pub(super) fn heights(theme: &Theme, shows_segments: bool) -> Heights {
@@ -82,14 +82,13 @@ impl Drawing<'_> {
             self.theme.label(self.id(Inner::Segment(newest.seq)), &name, footer, Anchor::Start);
         footer.left = label.rect.right + self.theme.padding;
         scene.add(label.aliases([newest.file_name()]));
-        self.painter.gauge(
-            scene,
+        Bar::of_gauge(
             self.inside.member,
             Gauge::Segment(newest.seq),
-            footer,
             newest.bytes,
             wal.segment_bytes,
-        );
+        )
+        .draw(&self.painter, scene, footer);
     }
 
     /// Divides a body into a line of tiles, and a line of text if that fits too.
@@ -120,7 +119,9 @@ impl Drawing<'_> {
             entry.is_followed || self.rows.read_back(self.inside.member) == Some(index);
         let entry = &Entry { is_followed, ..entry.clone() };
         let names_key = self.painter.holds_two_lines(rect) && self.names_keys();
-        let mut lines = self.painter.entry_lines(entry, names_key, rect.width());
+        let tile =
+            EntryTile::new(entry, safety, if names_key { Face::KeyAndValue } else { Face::Value });
+        let mut lines = tile.lines(&self.painter, rect);
         if self.shows_saved_index() {
             let (number, width) = (Text::literal(index).bold(), rect.width() - self.theme.gap);
             if lines.len() == 1 && self.painter.holds_two_lines(rect) {
@@ -129,20 +130,24 @@ impl Drawing<'_> {
             lines[0] = self.theme.fit([number.clone() + lines[0].clone(), number], width);
         }
         let id = self.id(Inner::Record { index, term });
-        let record = self.painter.entry_with(id, entry, safety, lines, rect);
+        let record = tile.with_lines(&self.painter, id, lines, rect);
         record
             .origin(Origin::Copy(ElementKind::Entry { index, term }.of(self.inside.member)))
             .beat(if is_leader { Beat::Send } else { Beat::Replace })
     }
 
     fn records(&self, wal: &Wal, from: Index, to: Index, rect: Rect) -> Element {
-        let style = if to > wal.synced { style_of(Safety::NotOnDisk) } else { Style::Folded };
+        let (style, classes) = if to > wal.synced {
+            (Style::Dashed, "entry unsaved")
+        } else {
+            (Style::Folded, "entry")
+        };
         let text = if self.rows.omitted.indexes || self.rows.is_internal(from) && from == to {
             self.theme.fit([Text::literal("…")], rect.width())
         } else {
             self.painter.range(from as i64, to as i64, rect.width())
         };
         let id = self.id(Inner::Records { from });
-        self.theme.tile(id, &[text.tone(Tone::Muted)], style, rect).classes("entry")
+        self.theme.tile(id, &[text.tone(Tone::Muted)], style, rect).classes(classes)
     }
 }

@@ -3,10 +3,8 @@
 use crate::views::pictures::inside::Drawing;
 use figures::{
     read::inside::wal::{Segment, SegmentState, Wal},
-    scene::{
-        Anchor, Beat, Element, Em, Gauge, Hue, Inner, Origin, Rect, Scene, Shape, Style, Text,
-        Theme, Tone,
-    },
+    scene::{Anchor, Beat, Em, Gauge, Hue, Inner, Origin, Rect, Scene, Style, Text, Theme, Tone},
+    widgets::{Bar, File, FileState},
 };
 
 /// Fewer files than this don't get wider.
@@ -51,9 +49,7 @@ impl Drawing<'_> {
                 rect.width(),
             );
             let id = self.id(Inner::Segment(oldest));
-            scene.add(
-                theme.tile(id, &[word], Style::Hollow, rect).shape(Shape::File(theme.padding)),
-            );
+            scene.add(File { state: FileState::Deleted }.element(&self.painter, id, &[word], rect));
         }
         for group in groups {
             let left = line.left;
@@ -99,10 +95,10 @@ impl Drawing<'_> {
     fn file(&self, scene: &mut Scene, wal: &Wal, group: &[Segment], rect: Rect) {
         let (theme, text) = (&self.theme, &self.painter.words.inside);
         let (first, last) = (&group[0], &group[group.len() - 1]);
-        let (style, hue, tone) = match wal.state(last) {
-            SegmentState::Doomed => (Style::Soft, Hue::Alarm, Tone::Alarm),
-            SegmentState::Released => (Style::Soft, Hue::Grey, Tone::Muted),
-            SegmentState::Needed | SegmentState::Written => (Style::Band, Hue::Ink, Tone::Ink),
+        let (state, tone) = match wal.state(last) {
+            SegmentState::Doomed => (FileState::Released, Tone::Alarm),
+            SegmentState::Released => (FileState::Released, Tone::Muted),
+            SegmentState::Needed | SegmentState::Written => (FileState::InUse, Tone::Ink),
         };
 
         let mut inner = rect.shrink_x(theme.gap);
@@ -114,31 +110,23 @@ impl Drawing<'_> {
             inner.width(),
         );
 
-        let mut file = Element::new(
-            self.id(Inner::Segment(first.seq)),
-            rect,
-            Shape::File(theme.padding),
-            style,
-        );
+        let mut file =
+            File { state }.element(&self.painter, self.id(Inner::Segment(first.seq)), &[], rect);
         file = theme.write(file, &name.tone(tone), inner.take_top(line_height), Anchor::Start);
 
         let previous = Origin::Copy(self.id(Inner::Segment(first.seq.saturating_sub(1))));
         scene.add(
-            file.hue(hue)
-                .aliases(group.iter().map(Segment::file_name))
+            file.aliases(group.iter().map(Segment::file_name))
                 .origin(previous)
                 .beat(Beat::Append)
                 .changes(Beat::Store),
         );
 
         let percent = self.percent_full(wal, last);
-        self.painter.gauge(
+        Bar::of_gauge(self.inside.member, Gauge::Segment(first.seq), percent, 100).draw(
+            &self.painter,
             scene,
-            self.inside.member,
-            Gauge::Segment(first.seq),
             inner.take_bottom(theme.margin),
-            percent,
-            100,
         );
         self.file_contents(scene, wal, first, last, inner);
     }
@@ -168,7 +156,7 @@ impl Drawing<'_> {
         }
         scene.add(
             theme
-                .tile(self.id(Inner::Contents(first.seq)), &lines, Style::Sheet, rect)
+                .tile(self.id(Inner::Contents(first.seq)), &lines, Style::Folded, rect)
                 .beat(Beat::Send),
         );
     }

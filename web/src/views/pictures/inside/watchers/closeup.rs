@@ -24,7 +24,7 @@ use figures::{
         columns::{Column, around, columns},
     },
     text::names,
-    widgets::{blue_if, watcher::last_segment},
+    widgets::{blue_if, last_segment},
 };
 use model::present::pictures::closeup::{
     focus::short_names,

@@ -11,14 +11,14 @@ use super::{
 };
 use figures::{
     read::{
-        inside::watchers::{Group, Stream},
+        inside::watchers::{Cursor, Group, Stream},
         staging::CardId,
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Gauge, Hue, Inner, Origin, Point, Rect, Scale,
         Scene, Shape, Style, Text, Theme, Tone,
     },
-    widgets::blue_if,
+    widgets::{Bar, Flag, blue_if},
 };
 
 /// A watcher's tag in a lane is at most this wide.
@@ -51,7 +51,7 @@ impl Drawing<'_> {
             if self.row.watchers.count() == 0 {
                 self.purpose(scene, CardId::Watchers, body);
             }
-            return self.painter.watchers(scene, self.row, body, Anchor::Start);
+            return self.first_watchers(scene, body);
         }
 
         let groups = lanes(
@@ -74,13 +74,44 @@ impl Drawing<'_> {
             let axis = block.take_top(axis_height);
             self.revision_axis(scene, scale, axis);
             self.next_revision(scene, scale, axis);
-            self.painter.compacted(scene, self.row, scale, axis);
+            self.compacted(scene, scale, axis);
         }
         for &group in groups {
             self.lane(scene, group, scale, block.take_top(pitch).with_height(pitch - theme.gap));
         }
         if let Some(stream) = stream {
             self.events(scene, stream, scale, block.with_height(theme.chip_height.min(pitch)));
+        }
+    }
+
+    /// Draws the first watchers into a line, and counts the others.
+    fn first_watchers(&self, scene: &mut Scene, mut line: Rect) {
+        let (theme, watchers) = (&self.theme, &self.row.watchers);
+        let room = (line.width() / theme.px(TAG_WIDTH)).max(1) as usize;
+        let cursors = &watchers.cursors[..room.min(watchers.cursors.len())];
+        if let others @ 1.. = watchers.count() - cursors.len() {
+            let count = theme
+                .fit([Text::literal(format!("+{others}")).tone(Tone::Muted)], line.width() / 2);
+            let frame = line.take_right(theme.width(&count) + theme.gap);
+            scene.add(theme.label(
+                ElementKind::MoreWatchers.of(self.inside.member),
+                &count,
+                frame,
+                Anchor::End,
+            ));
+        }
+
+        let share = line.width() / cursors.len().max(1) as i32;
+        for cursor in cursors {
+            scene.add(self.flag(cursor, None, self.painter.in_column(line.take_left(share))));
+        }
+    }
+
+    fn flag(&self, cursor: &Cursor, state: Option<Text>, frame: Rect) -> Element {
+        let flag = Flag::of_watcher(&self.painter, self.inside.member, cursor, true, state);
+        Element {
+            id: self.id(Inner::Watcher(cursor.id)),
+            ..flag.element(&self.painter, frame, Anchor::Start)
         }
     }
 
@@ -142,10 +173,7 @@ impl Drawing<'_> {
         }
         for cursor in self.row.watchers.cursors.iter().filter(|cursor| cursor.group == group) {
             let state = Text::words(text.next(cursor.next));
-            place(
-                self.painter.watcher(self.inside.member, cursor, state, frame, Anchor::Start),
-                cursor.next,
-            );
+            place(self.flag(cursor, Some(state), frame), cursor.next);
         }
     }
 
@@ -154,14 +182,13 @@ impl Drawing<'_> {
         let text = &self.painter.words.inside;
         if stream.buffered > 0 {
             self.line_name(scene, Inner::Recipient, text.buffer_name, scale, line);
-            return self.painter.gauge(
-                scene,
+            return Bar::of_gauge(
                 self.inside.member,
                 Gauge::Buffer,
-                scale.span(line),
                 stream.buffered as u64,
                 stream.buffer_max as u64,
-            );
+            )
+            .draw(&self.painter, scene, scale.span(line));
         }
         self.line_name(scene, Inner::Recipient, &text.sent_to(stream.client), scale, line);
 

@@ -11,9 +11,9 @@ use engine::base::MachineId;
 /// From this width on, the answers leave the logs enough room beside them.
 const WIDE_STAGE: Em = Em(56.0);
 /// The widths of a member with its term, and of the gutter for its messages.
-const MEMBER_WIDTH: Em = Em(5.4);
-const NARROW_MEMBER_WIDTH: Em = Em(3.5);
-const GUTTER_WIDTH: Em = Em(2.8);
+const MEMBER_WIDTH: Em = Em(7.8);
+const NARROW_MEMBER_WIDTH: Em = Em(4.2);
+const GUTTER_WIDTH: Em = Em(2.0);
 const ANSWER_WIDTH: Em = Em(22.0);
 /// The corner of a narrow stage that has the way back to the stores.
 const SWITCH_WIDTH: Em = Em(9.0);
@@ -110,7 +110,7 @@ impl Layout {
             .clamp(theme.chip_height, theme.px(MAX_ENTRY_HEIGHT));
         let diameter = (height - theme.margin)
             .min(theme.px(MAX_CIRCLE))
-            .min(columns.member.width() - theme.line_height);
+            .min(columns.member.width() - theme.button_height - theme.gap);
 
         let frames = rows.rows.iter().enumerate().map(|(position, row)| {
             let whole = sheet.row(position, count as usize);

@@ -1,9 +1,8 @@
 //! The clients below a store: each is a figure with the events that it has received, and a bubble.
 
-use super::{FACE, Figure};
+use super::Drawing;
 use crate::{
     read::{
-        Source,
         clients::Client,
         entry::label::Label,
         intent as ring,
@@ -11,12 +10,17 @@ use crate::{
         request::Progress,
     },
     scene::{
-        Anchor, Beat, Element, Em, Flight, Hue, Id, Layer, MotionPath, Point, Rect, Ring, Scene,
-        Shape, Style, Text, Tone,
+        Anchor, Beat, CubicBezier, Element, Em, Hue, Id, Layer, Point, Polyline, Rect, Ring, Scene,
+        Shape, StorePart, Style, Text, Tone,
+    },
+    widgets::{
+        ClientFigure, Message,
+        message::{Course, Lane, Route},
     },
 };
 use account::answer::Answer;
 use engine::{
+    base::stable_sort::Order,
     etcd::{
         mvcc::event::EventKind,
         server::{self, Response},
@@ -27,17 +31,32 @@ use engine::{
 
 /// Each client needs this width.
 const CLIENT_WIDTH: Em = Em(8.5);
+const FACE: Em = Em(2.75);
 /// You keep this width beside a watcher.
 const ANSWER_WIDTH: Em = Em(11.5);
 
-impl Figure<'_> {
-    pub(super) fn clients(&self, scene: &mut Scene, source: &Source, mut line: Rect) {
-        let theme = &self.theme;
-        let count = self.rows.clients.len().min((line.width() / theme.px(CLIENT_WIDTH)) as usize);
-        line.take_top(theme.gap);
-        for (at, client) in self.rows.clients.iter().take(count).enumerate() {
+impl Drawing<'_> {
+    pub(super) fn clients(&self, scene: &mut Scene, mut line: Rect) {
+        let (theme, source) = (&self.painter.theme, self.source);
+        let mut clients = Vec::from_iter(
+            self.rows.clients.iter().take((line.width() / theme.px(CLIENT_WIDTH)) as usize),
+        );
+        let count = clients.len();
+
+        // watchers stand in the order of their flags, so that none seems to hang from another's
+        let flag_of = |scene: &Scene, client: &Client| {
+            let cursor =
+                self.store.view.watchers.iter().find(|cursor| cursor.client == client.id)?;
+            Some(scene.find(&StorePart::Watcher(cursor.id).of(self.store.view.member))?.rect)
+        };
+        if clients.iter().filter(|client| flag_of(scene, client).is_some()).count() > 1 {
+            clients
+                .order_by_key(|client| flag_of(scene, client).map_or(i32::MAX, |flag| flag.left));
+        }
+
+        for (at, client) in clients.iter().copied().enumerate() {
             // a watcher needs room for its events, and your answer only a word
-            let is_before_yours = at + 2 == count && self.rows.clients[at + 1].id == TERMINAL;
+            let is_before_yours = at + 2 == count && clients[at + 1].id == TERMINAL;
             let share = line.width() / (count - at) as i32;
             let wider = (share * 4 / 3).min(line.width() - theme.px(ANSWER_WIDTH)).max(share);
             let mut frame = line.take_left(if is_before_yours { wider } else { share });
@@ -45,7 +64,14 @@ impl Figure<'_> {
             let name = frame.take_bottom(theme.line_height);
             frame.take_bottom(theme.stroke);
             let figure = frame.take_left(frame.height());
-            scene.add(self.painter.client_figure(client, figure, name));
+            ClientFigure::of(client).draw(&self.painter, scene, figure, Some(name));
+            if let Some(flag) = flag_of(scene, client) {
+                let wire = CubicBezier::vertical(flag.center_bottom(), figure.center_top());
+                scene.add(
+                    Element::curve(Ring::ClientWire(client.id).shared(), wire, Style::Faint)
+                        .hue(ClientFigure::of(client).hue()),
+                );
+            }
             frame.take_left(theme.padding);
 
             let bubble = self.bubble(client, frame.width());
@@ -57,14 +83,14 @@ impl Figure<'_> {
                 scene.add(bubble);
             }
             if !has_load(source.timeline.world()) {
-                self.messages(scene, source, client, frame);
+                self.messages(scene, client, frame);
             }
         }
     }
 
     fn bubble(&self, client: &Client, width: i32) -> Option<Element> {
         let (painter, words) = (&self.painter, self.painter.words);
-        let width = width - 2 * self.theme.padding;
+        let width = width - 2 * self.painter.theme.padding;
         let (wordings, hue) = if client.is_paused {
             (&[words.stage.paused][..], Hue::Grey)
         } else if self.figure.refused.contains(&client.id) {
@@ -74,7 +100,9 @@ impl Figure<'_> {
         } else {
             let request = client.request.as_ref()?;
             // on its way to this store, it's a message
-            if matches!(request.progress, Progress::Sent(_)) && request.member == self.view.member {
+            if matches!(request.progress, Progress::Sent(_))
+                && request.member == self.store.view.member
+            {
                 return None;
             }
             let bubble = painter.request_bubble(request, width);
@@ -82,7 +110,7 @@ impl Figure<'_> {
                 if bubble.hue == Hue::You && client.id != TERMINAL { Hue::Ink } else { bubble.hue };
             return (!bubble.captions.is_empty()).then(|| bubble.hue(hue));
         };
-        let text = self.theme.fit(wordings.iter().map(|it| Text::words(*it).bold()), width);
+        let text = self.painter.theme.fit(wordings.iter().map(|it| Text::words(*it).bold()), width);
         let text = text.tone(if hue == Hue::Grey { Tone::Muted } else { Tone::Hue });
         let bubble = painter.pill(Ring::Bubble(client.id).shared(), text, Style::Outlined);
         Some(bubble.hue(hue).beat(Beat::Answer))
@@ -90,7 +118,7 @@ impl Figure<'_> {
 
     /// Returns an event as its face, its cross or its value.
     fn event(&self, id: Id, label: &Label) -> Element {
-        let (theme, side) = (&self.theme, self.theme.px(FACE) * 7 / 8);
+        let (theme, side) = (&self.painter.theme, self.painter.theme.px(FACE) * 7 / 8);
         let text = self.painter.label_word(label, 2 * side).with_glyph_size(side).bold();
         let (style, padding) =
             if text.is_pictorial() { (Style::Clear, 0) } else { (Style::Card, theme.padding) };
@@ -103,13 +131,14 @@ impl Figure<'_> {
         let mut shown = Vec::new();
         for (nth, label) in client.events.as_deref().unwrap_or_default().iter().enumerate().rev() {
             let event =
-                self.event(self.detail(Layer::Elements, format!("c{}", client.id), nth), label);
+                self.event(self.detail(Layer::Elements, &format!("c{}", client.id), nth), label);
             room -= event.rect.width();
             if room < 0 {
-                let id = self.detail(Layer::Elements, "earlier".into(), client.id as usize);
-                let frame =
-                    frame.take_left(self.theme.gap).translate(Point { x: -self.theme.gap, y: 0 });
-                scene.add(self.theme.label(id, &Text::note("…"), frame, Anchor::Middle));
+                let id = self.detail(Layer::Elements, "earlier", client.id as usize);
+                let frame = frame
+                    .take_left(self.painter.theme.gap)
+                    .translate(Point { x: -self.painter.theme.gap, y: 0 });
+                scene.add(self.painter.theme.label(id, &Text::note("…"), frame, Anchor::Middle));
                 break;
             }
             shown.push(event.aliases(label.aliases()).beat(Beat::Answer));
@@ -121,49 +150,78 @@ impl Figure<'_> {
     }
 
     /// Draws what travels between the store and the free `place` beside a client.
-    fn messages(&self, scene: &mut Scene, source: &Source, client: &Client, mut place: Rect) {
-        let world = source.timeline.world();
-        let ends = [Peer::Client(client.id), Peer::Member(self.view.member)];
-        let own = world.packets().filter(|it| ends.contains(&it.from) && ends.contains(&it.to));
+    fn messages(&self, scene: &mut Scene, client: &Client, mut place: Rect) {
+        let (painter, lane) = (&self.painter, Lane::default());
+        let bounds = Rect::from_size(scene.width, scene.height);
+        let ends = [Peer::Client(client.id), Peer::Member(self.store.view.member)];
+        let own = self
+            .source
+            .timeline
+            .world()
+            .packets()
+            .filter(|it| ends.contains(&it.from) && ends.contains(&it.to));
+
         for packet in own.filter(|it| !self.rows.holds_back(it.sent)) {
-            let mut fly = |element: Element, from: Point, to: Point| {
-                let inside = |it| Rect::square(it, element.rect.width()).clamp_x(self.footer);
-                let way = MotionPath::Polyline([from, to].map(|it| inside(it).center()).into());
-                let flight = Flight { way, sent: packet.sent, due: packet.due };
-                scene.add(element.flying(flight, self.rows.now));
+            let Some(view) = self.source.frame.packet(packet.id) else { continue };
+            let plain = || Message::new(painter, self.rows, view, None);
+            let mut send = |message: Message, from: Point, to: Point| {
+                let way = Polyline::straight(from.into(), to.into());
+                let route = Route {
+                    way,
+                    course: Course::Whole,
+                    lane: &lane,
+                    bounds,
+                    now: Some(self.rows.now),
+                };
+                scene.elements.extend(message.element(painter, &route));
             };
 
             if let Body::Push { response: Response::Watch(response), .. } = &packet.body {
-                let newest = response.events.len().saturating_sub(self.view.columns.len());
+                // each event sets out from its own change
+                let newest = response.events.len().saturating_sub(self.store.view.columns.len());
                 for event in &response.events[newest..] {
                     let (kv, is_put) = (&event.kv, event.kind == EventKind::Put);
                     let Some(line) = self.rows.keys.iter().position(|it| *it == kv.key) else {
                         continue;
                     };
-                    let name = format!("c{} {line}", client.id);
-                    let id = self.detail(Layer::Losses, name, kv.mod_revision as usize);
-                    let face = self.event(id, &Label::of_put(&kv.key, is_put.then_some(&kv.value)));
-                    let from = self.column_of(kv.mod_revision, self.line(line)).center();
-                    let to = place.take_left(face.rect.width().min(place.width())).center();
-                    fly(face, from, to);
+                    let id = self.detail(
+                        Layer::Losses,
+                        &format!("c{} {line}", client.id),
+                        kv.mod_revision as usize,
+                    );
+                    let (label, width) = (
+                        Label::of_put(&kv.key, is_put.then_some(&kv.value)),
+                        painter.theme.px(FACE),
+                    );
+                    let message = Message {
+                        id,
+                        wordings: vec![painter.label_word(&label, 2 * width)],
+                        ..plain()
+                    };
+                    let from = self.column_of(kv.mod_revision, self.frames.line(line)).center();
+                    send(message, from, place.take_left(width.min(place.width())).center());
                 }
             } else if let Some((text, store)) = self.cargo(client, packet) {
-                let pill = self.painter.pill(Ring::Packet(packet.id).shared(), text, Style::Solid);
-                let pill = pill.hue(if client.id == TERMINAL { Hue::You } else { Hue::Ink });
-                let home = place.align(pill.rect.width(), 0, Anchor::Start).center();
-                if packet.to == ends[0] { fly(pill, store, home) } else { fly(pill, home, store) }
+                let home = place
+                    .align(painter.theme.width(&text) + painter.theme.margin, 0, Anchor::Start)
+                    .center();
+                let message = Message { wordings: vec![text], ..plain() };
+                if packet.to == ends[0] {
+                    send(message, store, home)
+                } else {
+                    send(message, home, store)
+                }
             }
         }
     }
 
     /// Returns what a message says, and where it meets the store.
     fn cargo(&self, client: &Client, packet: &Packet) -> Option<(Text, Point)> {
-        let (painter, newest) = (&self.painter, self.view.keys.as_ref().ok()?.revision);
+        let (painter, newest) = (&self.painter, self.store.view.keys.as_ref().ok()?.revision);
         if let Body::Request { request, .. } | Body::Say { request, .. } = &packet.body
             && matches!(request, server::Request::LeaseKeepAlive(_))
         {
-            // it stops below the gauge that it refills
-            let below = self.column_of(newest, self.footer.below(self.theme.chip_height));
+            let below = self.column_of(newest, self.below_keys());
             return Some((Text::words(painter.words.store.kept_alive), below.center()));
         }
 
@@ -176,13 +234,13 @@ impl Figure<'_> {
         let revision =
             if let Intent::Watch { start } = intent { start } else { read.unwrap_or(newest + 1) };
         let wordings = painter.intent_wordings(&intent).into_iter().map(Text::bold);
-        let text = self.theme.fit(wordings, self.footer.width() / 2);
+        let text = self.painter.theme.fit(wordings, self.frames.footer.width() / 2);
         Some((text, self.column_of(revision, self.below_keys()).center()))
     }
 
     /// Returns the column of a revision, or the end of the axis.
     fn column_of(&self, revision: i64, line: Rect) -> Rect {
-        let end = Rect { left: self.present_x, right: self.present_x, ..line };
-        self.scale.around(revision, line).unwrap_or(end)
+        let end = Rect { left: self.frames.end_x, right: self.frames.end_x, ..line };
+        self.frames.scale.around(revision, line).unwrap_or(end)
     }
 }

@@ -1,41 +1,60 @@
 //! The clients: each is a figure with a wire to its member, and a bubble with what it asks or has received.
 
-use super::Figure;
+use super::Drawing;
 use crate::{
-    read::{Source, clients::Client, intent as ring, intent::has_load, request::Request},
-    scene::{
-        Control, Element, ElementKind, Em, Flight, MotionPath, Point, PointF, Polyline, Rect, Ring,
-        Scene, Style,
-    },
-    widgets::{ClientFrames, Painter, Portrait, client_hue},
+    read::{clients::Client, request::Request},
+    scene::{Element, ElementKind, Em, Point, PointF, Polyline, Rect, Ring, Scene, Style},
+    widgets::{Bubble, ClientFigure, ClientFrames},
 };
-use engine::{base::stable_sort::Order, lab::script::TERMINAL, sim::Peer};
+use engine::{
+    base::{ClientId, stable_sort::Order},
+    lab::script::TERMINAL,
+};
 
 /// The least height of a client with its bubble above and its name below, and that of one with all in a line.
 const MIN_TALL_HEIGHT: Em = Em(6.8);
 const LINE_HEIGHT: Em = Em(2.6);
 const MAX_ON_PHONE: usize = 3;
 
-impl Figure<'_> {
-    fn portrait(&self) -> Portrait<'_> {
-        Portrait { painter: self.painter, theme: self.theme, rows: self.rows, hints: self.hints }
-    }
-
-    pub(super) fn clients(&self, scene: &mut Scene, source: &Source) {
+impl Drawing<'_> {
+    /// Draws the clients, or only the wire from your card. Returns each one's wire.
+    pub(super) fn clients(&self, scene: &mut Scene) -> Vec<(ClientId, Polyline)> {
+        let mut wires = Vec::from_iter(self.card_wire().map(|wire| (ClientFigure::YOU, wire)));
         // your wire lies on top
-        for (client, place) in self.places().into_iter().rev() {
-            self.portrait().client(scene, client, &place);
-            let Some(wire) = self.wire(client, &place) else { continue };
-            let path = Polyline(wire.iter().map(|it| PointF::from(*it)).collect());
-            let path = path.rounded_path(self.theme.margin.into());
+        for (client, place) in self.client_frames().into_iter().rev() {
+            place.draw(&self.painter, scene, Bubble { rows: self.rows, client });
+            wires.extend(self.wire(client, &place).map(|wire| (ClientFigure::of(client), wire)));
+        }
+
+        let draw = |(client, corners): (ClientFigure, Vec<Point>)| {
+            let wire = Polyline(corners.into_iter().map(PointF::from).collect());
             let kind = if client.id == TERMINAL {
                 ElementKind::Thread
             } else {
                 ElementKind::Ring(Ring::ClientWire(client.id))
             };
-            scene.add(Element::path(kind.shared(), path, Style::Faint).hue(client_hue(client)));
-            self.client_messages(scene, source, client, &wire);
-        }
+            let path = wire.rounded_path(self.theme.button_height.into());
+            scene.add(Element::path(kind.shared(), path, Style::Faint).hue(client.hue()));
+            (client.id, wire)
+        };
+        wires.into_iter().map(draw).collect()
+    }
+
+    /// Returns the corners of the wire from your card to the member that has your request, or else the plug.
+    fn card_wire(&self) -> Option<Vec<Point>> {
+        let from = self.hints.prompt?;
+        let yours = self.rows.requests().find(|request| request.client == TERMINAL);
+        let open = yours.filter(|request| !request.has_ended()).map(|request| request.member);
+        let member = open
+            .or(self.hints.endpoint)
+            .or(yours.map(|it| it.member))
+            .or(self.rows.narration.asked())?;
+        let to = self.layout.row(member)?.circle.expand(self.theme.gap).left_center();
+
+        let x = self.sizes.gutter.left + self.theme.margin;
+        let mut corners = vec![from, Point { x, ..from }, Point { x, ..to }, to];
+        corners.dedup();
+        Some(corners)
     }
 
     /// Returns where a client's wire ends. Between your requests, yours follows the plug.
@@ -47,9 +66,13 @@ impl Figure<'_> {
     }
 
     /// Returns the clients that have room. Each stands as near to its member as the others let it.
-    fn places(&self) -> Vec<(&Client, ClientFrames)> {
+    fn client_frames(&self) -> Vec<(&Client, ClientFrames)> {
         let (area, base) = (self.sizes.clients, &self.hints.theme);
         let mut clients = Vec::from_iter(&self.rows.clients);
+        if !self.hints.has_clients {
+            return Vec::new();
+        }
+
         if self.sizes.is_phone {
             clients.truncate(MAX_ON_PHONE);
             let count = clients.len();
@@ -103,7 +126,7 @@ impl Figure<'_> {
             line = Rect { top, bottom: top + self.stack_height(), ..line };
             line.take_top(theme.line_height).shrink_x(theme.stroke)
         } else {
-            let width = theme.width(&self.painter.client_name(client, line.width()));
+            let width = theme.width(&ClientFigure::of(client).name(&self.painter, line.width()));
             line.take_left(width + theme.padding).shrink_x(theme.padding / 2)
         };
         let bubble = line.with_height(theme.chip_height + theme.stroke).shrink_x(theme.stroke);
@@ -121,7 +144,7 @@ impl Figure<'_> {
 
     /// Returns the corners of a client's wire.
     fn wire(&self, client: &Client, place: &ClientFrames) -> Option<Vec<Point>> {
-        let (from, to, gutter) = (place.outlet, self.socket(client)?, self.columns.gutter);
+        let (from, to, gutter) = (place.outlet, self.socket(client)?, self.sizes.gutter);
         let mut corners = if self.sizes.is_phone {
             let (x, y) = (self.theme.stroke, self.sizes.clients.bottom - self.theme.stroke);
             vec![from, Point { y, ..from }, Point { x, y }, Point { x, ..to }, to]
@@ -134,45 +157,5 @@ impl Figure<'_> {
         };
         corners.dedup();
         Some(corners)
-    }
-
-    /// Draws what travels between a client and its member.
-    fn client_messages(&self, scene: &mut Scene, source: &Source, client: &Client, wire: &[Point]) {
-        let (world, peer) = (source.timeline.world(), Peer::Client(client.id));
-        // a story's clock stands still, and its bubble says what has happened
-        if self.rows.script.is_some() || has_load(world) {
-            return;
-        }
-        let own = source.frame.packets.iter().filter(|it| it.from == peer || it.to == peer);
-        let own = Vec::from_iter(own.filter(|it| !it.held && !self.rows.holds_back(it.sent)));
-        for (id, intent) in ring::intents(world, &own, self.rows) {
-            let Some(packet) = source.frame.packet(id) else { continue };
-            let painter = Painter { theme: self.hints.theme, ..self.painter };
-            let text = painter.theme.fit(
-                painter.intent_wordings(&intent),
-                self.columns.log.width().max(self.columns.store.width()) / 2,
-            );
-            let pill = painter.pill(Ring::Packet(id).shared(), text, Style::Solid);
-
-            // it stays clear of the figure and the circle, as far as the stage lets it
-            let (half, end) = (pill.rect.width() / 2, wire[wire.len() - 1]);
-            let (least, most) = if self.sizes.is_phone {
-                (half, i32::MAX)
-            } else {
-                (wire[0].x + half, end.x - half)
-            };
-            let way = wire.iter().map(|it| Point { x: it.x.max(least).min(most), ..*it });
-            let mut way = Vec::from_iter(way);
-            if packet.to == peer {
-                way.reverse();
-            }
-            let flight =
-                Flight { way: MotionPath::Polyline(way), sent: packet.sent, due: packet.due };
-            scene.add(
-                pill.hue(client_hue(client))
-                    .control(Control::Pointer)
-                    .flying(flight, self.rows.now),
-            );
-        }
     }
 }

@@ -12,19 +12,20 @@ mod layout;
 mod log;
 mod messages;
 
+use super::{FormFactor, LayoutHints};
 use crate::{
-    layouts::{FormFactor, LayoutHints},
     options::Half,
-    read::{Rows, Source, disks::Disks, terms::Exchange},
+    read::{Row, Rows, Source, disks::Disks, terms::Exchange},
     scene::{
         Anchor, Axis, Element, ElementKind, Layer, Rect, Scale, Scene, Shape, Style, Text, Theme,
         Tone,
     },
     text::Words,
-    widgets::Painter,
+    widgets::{Member, Numbers, Painter},
 };
+use account::cluster::frame::Role;
 pub use answers::{table, title};
-pub use layout::Columns;
+use layout::Columns;
 use layout::{Layout, RowFrames};
 
 struct Drawing<'a> {
@@ -38,7 +39,7 @@ struct Drawing<'a> {
 }
 
 /// Draws the logs. If they don't fit, the scene is higher than the stage.
-pub fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Columns) -> Scene {
+fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Columns) -> Scene {
     let theme = painter.theme;
     let layout = Layout::new(&theme, rows, columns);
     let mut scene = Scene {
@@ -57,7 +58,12 @@ pub fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Colum
     let scale = columns.scale(&theme, rows);
     let drawing = Drawing { painter, theme, rows, exchange, columns, layout, scale };
     drawing.titles(&mut scene);
-    drawing.axis(&mut scene);
+    Numbers {
+        yours: Vec::from_iter(rows.chosen.first().map(|it| it.index as i64)),
+        conflict: None,
+        ..Numbers::of_rows(rows, Axis::Index, scale)
+    }
+    .draw(&painter, &mut scene, drawing.layout.axis);
     for (row, frames) in rows.rows.iter().zip(&drawing.layout.rows) {
         if exchange.subject == Some(frames.member) {
             let id = detail(Layer::Ground, "subject", 0).shared();
@@ -68,8 +74,7 @@ pub fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Colum
                 Style::Folded,
             ));
         }
-        painter.member(&mut scene, row, frames.circle);
-        painter.member_badges(&mut scene, rows, &row.member, frames.circle, frames.whole);
+        drawing.member(&mut scene, row, frames);
         drawing.log(&mut scene, row, frames);
         drawing.probes(&mut scene, frames);
         drawing.answer(&mut scene, row, frames);
@@ -83,6 +88,26 @@ fn detail(layer: Layer, name: &str, nth: usize) -> ElementKind {
 }
 
 impl Drawing<'_> {
+    /// Draws a member, and its term to the left of it.
+    fn member(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
+        let (theme, words, view) = (&self.theme, self.painter.words, &row.member);
+        Member::button(words, row).draw(&self.painter, scene, frames.circle);
+        if view.role != Role::Crashed {
+            let frame = Rect {
+                left: frames.whole.left + theme.gap,
+                right: frames.circle.left - theme.padding,
+                ..frames.circle
+            };
+            let wordings =
+                [words.inside.term(view.term), words.rows.term_short(view.term)].map(Text::note);
+            let term = theme.fit(
+                wordings.into_iter().chain([Text::literal(view.term).tone(Tone::Muted)]),
+                frame.width(),
+            );
+            scene.add(theme.label(ElementKind::Term.of(view.id), &term, frame, Anchor::End));
+        }
+    }
+
     fn titles(&self, scene: &mut Scene) {
         let (theme, words) = (self.theme.heading(), self.painter.words);
         let text = &words.rows;
@@ -121,22 +146,6 @@ impl Drawing<'_> {
             sign.rect = place.align(sign.rect.width(), sign.rect.height(), Anchor::Start);
             scene.remove_labels_at(sign.rect);
             scene.add(sign);
-        }
-    }
-
-    /// Draws the indexes without their boxes, which would look like one more log.
-    fn axis(&self, scene: &mut Scene) {
-        let first = scene.elements.len();
-        self.painter.axis(scene, self.rows, Axis::Index, self.scale, self.layout.axis);
-        let chosen =
-            self.rows.chosen.first().map(|it| ElementKind::Number(Axis::Index, it.index as i64));
-        for number in
-            scene.elements[first..].iter_mut().filter(|it| Some(&it.id.kind) != chosen.as_ref())
-        {
-            number.style = Style::Clear;
-            for caption in &mut number.captions {
-                caption.tone = Tone::Muted;
-            }
         }
     }
 }

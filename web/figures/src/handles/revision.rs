@@ -1,11 +1,11 @@
 //! The handle at the revision that the composed request reads, watches from or compacts at.
 
-use super::Painter;
+use super::HandleBuilder;
 use crate::{
     gesture::{Gesture, Handle, Target, Verb},
-    handles::HandleBuilder,
     read::Rows,
     scene::{Anchor, Element, HandleId, Hue, Point, Rect, Scale, Scene, Shape, Style, Text},
+    widgets::Painter,
 };
 
 /// A handle can be dropped at the start, the middle and the end of a fold.

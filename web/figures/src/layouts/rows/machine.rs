@@ -10,13 +10,14 @@
 //! ```
 
 use super::{
-    Drawing, Figure,
-    layout::{BESIDE_WIDTH, CLIENTS_HEIGHT, CLIENTS_WIDTH, Sizes},
+    Drawing,
+    layout::{BESIDE_WIDTH, CLIENTS_HEIGHT, CLIENTS_WIDTH, Layout, Sizes},
 };
 use crate::{
     handles::HandleBuilder,
     layouts::LayoutHints,
     omitted::Omitted,
+    options::Options,
     read::{
         Capacity, Row, Rows, Source,
         disks::Disks,
@@ -26,11 +27,10 @@ use crate::{
         staging::{CardId, Link},
     },
     scene::{
-        Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Em, Hue, Inner, Point, Rect, Ring,
-        Scale, Scene, Shape, Style, Text, Theme, Tone,
+        Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Em, Hue, Inner, Point, Rect, Scale,
+        Scene, Shape, Style, Text, Theme, Tone,
     },
-    text::Words,
-    widgets::Painter,
+    widgets::{EntryTile, Face, Member, Painter, missing_entry},
 };
 use engine::base::{Index, MachineId};
 
@@ -66,19 +66,22 @@ fn indexes_height(theme: &Theme, omitted: Omitted) -> i32 {
 }
 
 pub(super) fn draw(
-    words: Words,
     source: &Source,
     member: MachineId,
     hints: &LayoutHints,
+    options: &Options,
     disks: &mut Disks,
     handles: Option<&mut HandleBuilder>,
 ) -> (Rows, Scene) {
-    let source = &Source { omitted: source.omitted.with_only(member), ..*source };
+    let source =
+        &Source { omitted: source.omitted.with_only(member), has_clients: true, ..*source };
     let rows = Rows::read_figure(source, CAPACITY, disks);
+    // a machine always has its client
+    let hints = &LayoutHints { has_clients: true, prompt: None, ..*hints };
     let (theme, (width, height)) = (&hints.theme, hints.stage.size());
     let mut scene = Scene { width, height, elements: Vec::new() };
 
-    let mut sizes = Sizes::new(hints, 1);
+    let mut sizes = Sizes::new(hints, 1, 1);
     let mut body = hints.stage.with_height(machine_height(theme, hints.omitted, width));
     sizes.tile = theme.px(if sizes.is_phone { PHONE_TILE } else { TILE });
     if sizes.is_phone {
@@ -90,23 +93,32 @@ pub(super) fn draw(
     }
     let body = body.expand(-theme.stroke).with_height(body.height() - theme.margin);
 
-    let mut layout = sizes.layout(&rows);
+    let mut layout = Layout::new(&sizes, &rows);
     let [memory, _] = parts(hints, body);
     let circle = Rect::square(Point { x: body.left, y: memory.center_y() }, sizes.tile);
     for frames in &mut layout.rows {
         (frames.whole, frames.circle) = (body, circle);
     }
     let names = rows.short_names();
-    let painter = Painter { theme: sizes.small, words, names: &names };
-    let (columns, revisions) = (&sizes.columns(), Scale::new(&[], 1, body));
-    let (theme, indexes) = (painter.theme, None);
-    let drawing =
-        Drawing { painter, theme, rows: &rows, columns, layout, indexes, revisions, hints };
-    let figure = Figure { drawing, sizes, lists_keys: true };
+    let painter = Painter { theme: sizes.small, words: options.words, names: &names };
+    let (theme, indexes, revisions) = (painter.theme, None, Scale::new(&[], 1, body));
+    let figure = Drawing {
+        painter,
+        theme,
+        source,
+        options,
+        hints,
+        rows: &rows,
+        sizes,
+        layout,
+        indexes,
+        revisions,
+    };
 
     if let Some((row, inside)) = rows.row(member).zip(rows.inside.as_ref()) {
         figure.machine(&mut scene, row, inside, body, circle);
-        figure.clients(&mut scene, source);
+        let wires = figure.clients(&mut scene);
+        figure.messages(&mut scene, &wires);
     }
     if let Some(handles) = handles {
         handles.subjects(&mut scene);
@@ -123,7 +135,7 @@ fn parts(hints: &LayoutHints, mut body: Rect) -> [Rect; 2] {
     [body.row(0, 2), body.row(1, 2)]
 }
 
-impl Figure<'_> {
+impl Drawing<'_> {
     fn machine(&self, scene: &mut Scene, row: &Row, inside: &Inside, body: Rect, circle: Rect) {
         let (theme, text, member) = (&self.theme, &self.painter.words.inside, inside.member);
         let [memory, disk] = parts(self.hints, body);
@@ -141,11 +153,8 @@ impl Figure<'_> {
                 .classes("machine"),
         );
 
-        let rim = circle.expand(theme.gap);
-        scene.add(Element::new(Ring::Rim.of(member), rim, Shape::Round, Style::Sheet));
-        let large = Painter { theme: self.sizes.large, ..self.painter };
-        large.member(scene, row, circle);
-        self.painter.crown_or_cross(scene, self.rows, &row.member, circle, self.hints.stage);
+        Member { has_crown: self.rows.has_roles(), ..Member::button(self.painter.words, row) }
+            .draw(&self.painter, scene, circle);
 
         let label = |inner: Inner, text: Text, frame: Rect| {
             theme.label(inner.of(member), &theme.fit([text], frame.width()), frame, Anchor::Start)
@@ -229,7 +238,7 @@ impl Figure<'_> {
 
         let vacant = |rect: Rect| {
             let id = Inner::Vacant(CardId::Wal, rect.left as usize).of(member);
-            Element::new(id, rect, Shape::Box(rect.height() / 5), Style::Dashed).hue(Hue::Grey)
+            missing_entry(painter, id, Vec::new(), rect)
         };
         let pitch = self.sizes.tile + self.theme.gap;
         let has_own = entries.iter().any(|it| is_own(it));
@@ -246,9 +255,13 @@ impl Figure<'_> {
                 scene.add(vacant(rect));
                 rect = in_memory.with_x_of(rect);
             }
-            let lines = painter.tile_lines(entry, false, rect.width());
+
             let id = Inner::Record { index, term }.of(member);
-            scene.add(painter.entry_with(id, entry, safety, lines, rect).beat(Beat::Append));
+            scene.add(
+                EntryTile::new(entry, safety, Face::Value)
+                    .element(painter, id, rect)
+                    .beat(Beat::Append),
+            );
         }
         if put.is_some() && !has_own {
             scene.add(vacant(line.align(self.sizes.tile, line.height(), Anchor::Start)));

@@ -1,13 +1,12 @@
 //! Lays out every section of every lesson as a figure, on a small laptop and on a phone.
 
 use crate::support::tab::{LESSONS, Tab};
-use account::cluster::{self, frame::Role};
-use engine::lab::lesson::{LessonKind, Piece, play};
-use figures::{
-    Picture,
-    read::{disks::Disks, request::Request},
-    scene::Theme,
+use account::{
+    cluster::{self, frame::Role},
+    request::Request,
 };
+use engine::lab::lesson::{LessonKind, Piece, play};
+use figures::{Picture, read::disks::Disks, scene::Theme};
 use model::{
     present::{caption::Caption, figure::FigurePlan, pictures::highlight::Highlight},
     state::{
@@ -186,7 +185,10 @@ fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
                 .is_some_and(|it| it.requests.contains_key(&request.number))
         };
         if let Some(old) = rows.requests().find(|it| it.began <= began && !was_waiting(it)) {
-            return Err(format!("it has the answer to {}", old.label.line()));
+            return Err(format!(
+                "it has the answer to {}",
+                figures::read::entry::label::Label::of_request(&old.asked).line()
+            ));
         }
 
         // a request or an election that goes on is still being counted

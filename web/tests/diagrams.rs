@@ -1,8 +1,9 @@
 //! The figures `roles` and `members` agree with the engine, and no label covers another or leaves the picture.
 
 use crate::{
+    checks::{commands::random_fault_or_line, legible::faults},
     drawing,
-    rows::{after, faults, random_fault_or_line},
+    rows::after,
     support::{
         random_run::{at_moments_of_recovery, at_moments_of_run, runs},
         words::EN,
@@ -246,7 +247,8 @@ fn columns(lab: &Lab) -> Vec<String> {
     let circles = scene.elements.iter().filter(|it| it.id.kind == ElementKind::Member);
     let column = |circle: &Element| {
         let own = scene.elements.iter().filter(|it| it.id.member == circle.id.member);
-        let texts = own.filter(|it| it.style != Style::Hollow).flat_map(Element::texts);
+        let texts =
+            own.filter(|it| it.style != Style::Hollow || *it == circle).flat_map(Element::texts);
         Vec::from_iter(texts).join(" ")
     };
     circles.map(column).collect()

@@ -68,7 +68,7 @@ fn draw(
         words,
         subjects: &[],
         has_subject: options.section.hides_future,
-        has_client: false,
+        has_client: options.has_clients,
         fills_stage: false,
     };
     stage::draw(account, figure, size, options, inside, &mut Disks::default())

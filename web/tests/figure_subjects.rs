@@ -170,6 +170,6 @@ fn a_watcher_in_the_store_has_the_name_of_its_client() {
     let head = "cluster: 1 --seed=7\npicture clients: c2 API server";
     for width in WIDTHS {
         let lines = lines(&end(head, "c2: watch pet; run 300ms", "show: store", width));
-        assert!(lines.iter().any(|it| it == "API server synced"), "{lines:?}");
+        assert!(lines.iter().any(|it| it == "API server · synced"), "{lines:?}");
     }
 }

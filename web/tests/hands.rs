@@ -1,7 +1,7 @@
 //! Gestures, the composer, the clock's help, and detours.
 
 use crate::{
-    rows::{faults, random_line},
+    checks::{commands::random_line, legible::faults},
     support::tab::Tab,
 };
 use account::{

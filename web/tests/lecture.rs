@@ -1,7 +1,7 @@
 //! The lecture's slides, as a remote turns them: each picture fits, and has what its sentence names.
 
 use crate::{
-    rows::faults,
+    checks::legible::faults,
     support::{
         tab::Tab,
         words::{EN, has_phrase},
@@ -103,7 +103,7 @@ fn only_the_last_picture_has_the_evidence() {
 
 #[test]
 fn a_put_leaves_the_lease_with_the_time_that_it_had() {
-    assert!(first_and_last(27).iter().all(|text| text.contains("lease: 4 s")));
+    assert!(first_and_last(27).iter().all(|text| text.contains(&EN.store.lease_short(4))));
 }
 
 #[test]

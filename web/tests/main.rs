@@ -4,6 +4,8 @@
 //! each bet ends with its subject lit. `headline` tries every action, and `panels` renders the tools as HTML.
 //! `challenges` tries to cheat with the moves that the page offers, and `motion` times the messages at Auto speed.
 
+#[path = "../figures/tests/checks/mod.rs"]
+pub mod checks;
 mod render;
 #[path = "../model/tests/support/mod.rs"]
 pub mod support;

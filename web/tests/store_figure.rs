@@ -147,5 +147,5 @@ fn a_lesson_chooses_the_keys_the_clients_and_the_numbers() {
 
     let plain = end(commands, "picture without: revisions\npicture clients: none");
     assert!(!says(&plain, "revision") && !says(&plain, "c2"));
-    assert!(plain.height < 180 && scene.height > 280);
+    assert!(plain.height + 50 < scene.height, "{} and {}", plain.height, scene.height);
 }

@@ -4,7 +4,8 @@
 //! can't disagree about a fact that they get from here.
 //!
 //! [`steps`] divides a run into stretches that one sentence can tell, and [`decisions`] looks up single events. [`survey`]
-//! answers questions about one moment, such as who reaches a majority, and [`answer`] says what a client was told.
+//! answers questions about one moment, such as who reaches a majority, [`request`] says what has become of a request and why it
+//! waits, and [`answer`] what its client was told.
 
 // a new variant must make the compiler ask what it means
 #![cfg_attr(not(test), warn(clippy::wildcard_enum_match_arm))]
@@ -14,6 +15,7 @@ pub mod cluster;
 pub mod decisions;
 mod part;
 mod playhead;
+pub mod request;
 pub mod steps;
 pub mod survey;
 

@@ -10,6 +10,10 @@
 //! text       the pictures' words, in English and Chinese
 //! ```
 //!
+//! A layout first works out how many indexes and revisions have room, and reads that much. A text comes in several wordings, and
+//! the first that fits is drawn. An icon within a text is a `Glyph`, and keeps the word that it stands for. Labels take the room that
+//! is left, and messages come last, clear of all labels.
+//!
 //! The crate knows neither the page's state nor a browser. `Theme` measures text with a function that it's given.
 
 // a new variant must make the compiler ask what it means

@@ -1,8 +1,7 @@
 //! The page without a browser: its state, its words, and the values that its views draw.
 //!
 //! `state` is all that the page knows. From that, `present` computes what to show, and `explain`
-//! the rule behind each decision. `text` has the words, and `scene` the types that a picture is
-//! made of.
+//! the rule behind each decision. `text` has the words.
 //!
 //! The crate `web` has the views. `web/src/lib.rs` lists the rules of the page.
 

@@ -7,7 +7,7 @@ mod truth;
 mod txn;
 
 use crate::{
-    rows::{faults, random_line},
+    checks::{commands::random_line, legible::faults},
     support::{
         cluster::{led, run_to_end},
         words::{EN, N2, has_phrase},

@@ -2,7 +2,7 @@
 
 use super::{following, generations, shows, texts};
 use crate::{
-    rows::faults,
+    checks::legible::faults,
     support::{
         tab::Tab,
         words::{EN, fill_gap, has_phrase},

@@ -2,7 +2,7 @@
 
 mod random;
 
-use crate::{rows::faults, support::tab::Tab};
+use crate::{checks::legible::faults, support::tab::Tab};
 use figures::scene::{Element, ElementKind, Hue, Scene, Style, Theme};
 use model::{
     present::{figure::FigurePlan, pictures::modules::Module},

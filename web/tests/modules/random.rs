@@ -5,8 +5,8 @@
 
 use super::{APPLIERS, MODULES, chips, lit};
 use crate::{
+    checks::{commands::random_fault_or_line, legible::faults},
     drawing,
-    rows::{faults, random_fault_or_line},
 };
 use account::survey::has_story;
 use engine::{

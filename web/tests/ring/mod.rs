@@ -4,6 +4,7 @@ mod random;
 mod store;
 
 use crate::{
+    checks::text,
     drawing,
     rows::{after, count, shows, texts},
     support::words::EN,
@@ -53,10 +54,6 @@ fn picture_with(
 
 pub fn ring(lab: &Lab) -> Scene {
     picture(Words::EN, lab.timeline(), LAPTOP).scene
-}
-
-fn text(element: &Element) -> String {
-    Vec::from_iter(element.texts()).join(" ")
 }
 
 /// Plays so many moments, and returns the words of the messages in the order of their first appearance.
@@ -214,19 +211,26 @@ fn a_watcher_gets_its_event() {
 
 #[test]
 fn a_lease_runs_down_at_the_leader() {
-    let bars = |lab: &Lab| {
-        let is_bar =
-            |it: &Element| matches!(it.id.kind, ElementKind::Inner(Inner::Level(Gauge::Lease(_))));
-        Vec::from_iter(
-            ring(lab).elements.into_iter().filter(is_bar).map(|it| (it.id.member, it.rect.width())),
+    let percent = |lab: &Lab| {
+        let scene = ring(lab);
+        let width = |is_it: fn(&Inner) -> bool| {
+            let bar = scene.elements.iter().find(|it| {
+                it.id.member == Some(N1)
+                    && matches!(&it.id.kind, ElementKind::Inner(inner) if is_it(inner))
+            });
+            bar.map(|it| it.rect.width())
+        };
+        Some(
+            100 * width(|it| matches!(it, Inner::Level(Gauge::Lease(_))))?
+                / width(|it| matches!(it, Inner::Track(Gauge::Lease(_))))?,
         )
     };
     let mut lab = after(3, "lease grant 10");
-    assert_eq!(bars(&lab), [(Some(N1), 42)]);
+    assert_eq!(percent(&lab), Some(100));
     lab.run_to_end("run 5s");
-    assert_eq!(bars(&lab), [(Some(N1), 21)]);
+    assert!(matches!(percent(&lab), Some(48..=51)));
     lab.run_to_end("run 6s");
-    assert_eq!(bars(&lab), []);
+    assert_eq!(percent(&lab), None);
 }
 
 #[test]

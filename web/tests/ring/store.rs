@@ -144,11 +144,11 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
         lab.forward();
     }
     states.dedup();
-    let (yours, group) = (EN.store.your_watcher(1), |group| EN.inside.group(group));
+    let (yours, group) = (EN.store.your_watcher, |group| EN.inside.group(group));
     let expected = [
-        ([&yours, group(Group::Unsynced), &EN.store.needs(3)].join(" · "), 2),
-        ([&yours, EN.store.sending].join(" · "), 2),
-        ([&yours, group(Group::Synced), &EN.store.waits_for(5)].join(" · "), 0),
+        ([yours, group(Group::Unsynced)].join(" · "), 2),
+        ([yours, EN.store.sending].join(" · "), 2),
+        ([yours, group(Group::Synced)].join(" · "), 0),
     ];
     assert_eq!(states, expected);
 }
@@ -276,19 +276,15 @@ impl Owner<'_> {
                 0
             });
             let sent = self.first_sent(id);
-            if flag.style == Style::Solid {
+            assert_eq!(flag.style == Style::Solid, is_synced);
+            if sent.is_some() {
                 assert!(!text(flag).contains("synced"), "its client doesn't have everything yet");
                 seen.add("watcher with events on their way");
-            } else {
-                assert_eq!(flag.style == Style::Outlined, is_synced);
-                assert_eq!(
-                    text(flag).contains("unsynced"),
-                    all.unsynced().contains(id) && text(flag).contains("synced")
-                );
-                let has_number = ["waits for", "needs"].iter().any(|it| text(flag).contains(it));
-                assert!(!has_number || text(flag).ends_with(&format!(" {next}")));
+            } else if text(flag).contains("synced") {
+                assert_eq!(text(flag).contains("unsynced"), all.unsynced().contains(id));
             }
-            let next = if flag.style == Style::Solid { sent.expect("an event") } else { next };
+            assert!(flag.hint.ends_with(&format!(" {next}")), "{}", flag.hint);
+            let next = sent.unwrap_or(next);
 
             let stem = self
                 .find(ElementKind::Store(StorePart::Stem(Some(id))))

@@ -1,7 +1,10 @@
 //! A figure draws what its lesson lists, and nothing that its lesson leaves out.
 
-use super::{after, faults, random_fault_or_line, shows, texts};
-use crate::drawing;
+use super::{after, shows, texts};
+use crate::{
+    checks::{commands::random_fault_or_line, legible::faults},
+    drawing,
+};
 use account::cluster::{frame, frame::Role};
 use engine::{
     base::{MachineId, Rng},
@@ -54,8 +57,7 @@ fn draw(view: View, lab: &Lab, start: MomentId, figure: Figure, width: i32) -> S
     let options = Options {
         section: Section { start: Some(start), first_term: Some(4), ..Section::default() },
         opened: (view == View::Inside).then_some(opened),
-        is_figure: true,
-        is_guided: true,
+        has_clients: true,
         ..drawing::options(Words::EN)
     };
     drawing::of_lab(Words::EN, lab, &figure, (width, height), &options).scene
@@ -64,7 +66,7 @@ fn draw(view: View, lab: &Lab, start: MomentId, figure: Figure, width: i32) -> S
 fn entries(scene: &Scene, member: MachineId) -> Vec<&str> {
     let own = scene.elements.iter().filter(|it| it.id.member == Some(member));
     let tiles = own.filter(|it| it.classes.contains("entry"));
-    tiles.map(|it| it.texts().next().unwrap_or("a sliver")).collect()
+    tiles.filter_map(|it| it.texts().next()).collect()
 }
 
 #[test]
@@ -86,7 +88,7 @@ fn the_rows_can_do_without_housekeeping_stores_or_logs() {
         draw(View::Rows, &lab, 0, figure(&format!("picture without: {parts}")), WIDTHS[0])
     };
     let value = ElementKind::Value("pet".into()).of(N1);
-    assert!(entries(&without("store"), N1).contains(&"a sliver"));
+    assert!(entries(&without("store"), N1).contains(&"…"));
     assert_eq!(entries(&without("store | housekeeping"), N1), ["cat", "dog"]);
     assert!(without("store").find(&value).is_none());
     assert!(entries(&without("log"), N1).is_empty() && without("log").find(&value).is_some());

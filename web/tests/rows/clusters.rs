@@ -1,9 +1,12 @@
 //! After a restore or `--force-new-cluster`, each cluster has its own leader, majority, "behind" and "old".
 
-use super::{Viewer, faults, truth};
-use crate::support::{
-    random_run::{at_moments_of_recovery, runs},
-    words::EN,
+use super::Viewer;
+use crate::{
+    checks::{legible::faults, truth},
+    support::{
+        random_run::{at_moments_of_recovery, runs},
+        words::EN,
+    },
 };
 use account::cluster::frame;
 use engine::{
@@ -25,20 +28,11 @@ const FORCE: &str = "isolate n1; crash n1; restart n1 --force-new-cluster; run 4
 
 #[test]
 fn each_cluster_is_described_by_itself() {
-    let heading = |number, running, voters| {
-        let verdict = EN.rows.verdict(running, voters, EN.rows.sides[1]);
-        format!("{} · {verdict}", EN.rows.cluster(number))
-    };
-    let both: [&str; 2] = [&heading(1, 1, 1), &heading(2, 2, 3)];
     let separate: &str = &EN.headline.clusters("two");
-    for (lines, title, headings) in [
-        (format!("{SAVE}; crash n1; {RESTORE}"), separate, both),
-        (format!("{FORCE}; put a Y --endpoints=n3"), separate, both),
-        (
-            format!("{SAVE}; run 1s; crash all; {RESTORE}"),
-            EN.outcome.written,
-            [both[0], &EN.rows.cluster(2)],
-        ),
+    for (lines, title) in [
+        (format!("{SAVE}; crash n1; {RESTORE}"), separate),
+        (format!("{FORCE}; put a Y --endpoints=n3"), separate),
+        (format!("{SAVE}; run 1s; crash all; {RESTORE}"), EN.outcome.written),
     ] {
         let mut lab = Lab::paused(Timeline::new(newest(3, 1)));
         lab.run_to_end(&format!("run until leader; run 1s; put a 1; run 300ms; {lines}"));
@@ -54,7 +48,8 @@ fn each_cluster_is_described_by_itself() {
 
         let captions = scene.elements.iter().flat_map(|element| &element.captions);
         let texts: Vec<&str> = captions.map(|caption| &*caption.text).collect();
-        assert!(headings.iter().all(|heading| texts.contains(heading)), "{lines}: {texts:?}");
+        let is_named = |number| texts.iter().any(|text| text.starts_with(&EN.rows.cluster(number)));
+        assert!(is_named(1) && is_named(2), "{lines}: {texts:?}");
         for word in ["behind", "old", "removed", EN.rows.sides[0]] {
             assert!(!texts.iter().any(|text| text.contains(word)), "{lines}: {texts:?}");
         }

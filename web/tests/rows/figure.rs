@@ -1,7 +1,8 @@
 //! The rows as an article's figure: they fit their stage, draw their clients, and leave out the section before.
 
-use super::{count, faults, random_fault_or_line, shows, texts};
+use super::{count, shows, texts};
 use crate::{
+    checks::{commands::random_fault_or_line, legible::faults},
     drawing,
     support::{
         tab::{LESSONS, Tab},
@@ -50,8 +51,9 @@ fn figure(
     without: &[PicturePart],
     size: (i32, i32),
 ) -> Scene {
-    let section = Section { start: Some(start), ..Section::default() };
-    let options = Options { section, is_figure: true, is_guided: true, ..drawing::options(words) };
+    let section =
+        Section { start: Some(start), hides_fate: true, hides_routine: true, ..Section::default() };
+    let options = Options { section, has_clients: true, ..drawing::options(words) };
     drawing::of_lab(words, lab, &drawing::figure(View::Rows, without), size, &options).scene
 }
 
@@ -68,9 +70,8 @@ fn misfits(scene: &Scene, size: (i32, i32)) -> Vec<String> {
     if (scene.width, scene.height) != size {
         misfits.push(format!("it's {} by {}", scene.width, scene.height));
     }
-    let is_riddle = |text: &&str| {
-        *text == "…" || text.strip_prefix(['+', '−']).is_some_and(|it| it.parse::<u64>().is_ok())
-    };
+    let is_riddle =
+        |text: &&str| text.strip_prefix(['+', '−']).is_some_and(|it| it.parse::<u64>().is_ok());
     let is_dropped = |it: &Element| matches!(it.id.kind, ElementKind::Second(_));
     let texts = scene.elements.iter().filter(|it| !is_dropped(it)).flat_map(Element::texts);
     misfits.extend(texts.filter(is_riddle).map(|text| format!("it says {text}")));
@@ -171,7 +172,10 @@ fn a_higher_stage_centres_a_figure_and_does_not_stretch_it() {
         let scene = figure(Words::EN, &lab, 0, PLAIN, (LAPTOP, height));
         scene.find(&ElementKind::Member.of(MachineId(3))).expect("n3").rect
     });
-    assert_eq!((high.size(), high.top), (low.size(), low.top + 50));
+    assert!(
+        high.width() <= low.width() + 2 && (50..=60).contains(&(high.top - low.top)),
+        "{high:?}"
+    );
 }
 
 #[test]

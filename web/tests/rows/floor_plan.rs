@@ -1,11 +1,15 @@
 //! A member has one floor plan: it holds still through a story, and fits the stage of a figure.
 
 use super::{
-    Viewer, after, faults,
+    Viewer, after,
     opened::{ROOMS, assert_none, pictures},
-    random_line, shows,
+    shows,
 };
-use crate::{drawing, support::words::EN};
+use crate::{
+    checks::{commands::random_line, legible::faults},
+    drawing,
+    support::words::EN,
+};
 use engine::base::{MachineId, Rng};
 use figures::{
     options::Half,

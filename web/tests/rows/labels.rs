@@ -2,14 +2,16 @@
 
 use super::Viewer;
 use crate::support::words::EN;
-use account::{answer::Answer, cluster::frame};
+use account::{answer::Answer, cluster::frame, request::Progress};
 use engine::{base::MachineId, sim::timeline::Timeline};
 use figures::{
     options::Selection,
     read::{
-        entry::short_names::{Drawn, ShortNames, WrittenAt},
+        entry::{
+            label::Label,
+            short_names::{Drawn, ShortNames, WrittenAt},
+        },
         inside::watchers::Cursor,
-        request::Progress,
     },
 };
 use model::{
@@ -51,7 +53,7 @@ fn an_answer_counts_its_keys_and_is_only_old_if_one_of_them_has_changed() {
 #[test]
 fn a_put_that_keeps_the_value_is_not_a_put_of_nothing() {
     let (rows, _) = Viewer::default().look(&after("put a --ignore-value"));
-    assert_eq!(rows.request.expect("the put").label.line(), "a --ignore-value");
+    assert_eq!(Label::of_request(&rows.request.expect("the put").asked).line(), "a --ignore-value");
 }
 
 #[test]

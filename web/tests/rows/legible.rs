@@ -1,17 +1,13 @@
 //! The pictures can be read: labels fit and differ, what's folded is counted, and frames stand still.
 
 use super::{ROOMS, Viewer, after, count, shows};
-use crate::support::words::EN;
-use engine::{base::MachineId, sim::timeline::Timeline};
+use crate::{checks::text, support::words::EN};
+use engine::base::MachineId;
 use figures::{
     read::staging::CardId,
-    scene::{
-        Axis, Element, ElementKind, HandleId, Id, Inner, Rect, Scene, Shape, Style, TYPE_SIZE,
-    },
-    text::measure,
+    scene::{Element, ElementKind, HandleId, Id, Inner, Rect, Scene, StorePart},
 };
 use model::state::lab::Lab;
-use std::collections::{BTreeMap, BTreeSet};
 
 const REAL_KEYS: &str = "put /registry/pods/default/nginx Pending; put /config/timeout 30s; \
     put /registry/pods/default/nginx Running; put /registry/deployments/default/nginx 3; \
@@ -19,71 +15,6 @@ const REAL_KEYS: &str = "put /registry/pods/default/nginx Pending; put /config/t
     put /registry/pods/default/nginx Pending --endpoints=n1; run 30ms";
 const TWO_WAITING: &str = "put pet cat; del pet; put pet dog; run 300ms; partition n1 n2 | n3 n4 n5; \
     request c1 put pet fox --endpoints=n1; request c2 get pet --endpoints=n1; run 150ms";
-
-fn text(element: &Element) -> String {
-    Vec::from_iter(element.captions.iter().map(|caption| caption.text.as_str())).join(" ")
-}
-
-/// Returns a sentence for each label that is small, leaves its box or is ambiguous, and for each
-/// fold that isn't counted.
-pub fn flaws(timeline: &Timeline, scene: &Scene) -> Vec<String> {
-    let mut flaws = Vec::new();
-    let mut keys_by_label = BTreeMap::new();
-    let mut values_by_label = BTreeMap::new();
-    for element in &scene.elements {
-        let mut check = |is_sound: bool, flaw: &str| {
-            flaws.extend((!is_sound).then(|| format!("{} {flaw}: {}", element.id, text(element))))
-        };
-        check(element.type_size >= TYPE_SIZE, "is small");
-        // a sign has its text beside it, and the middle of an odd width is rounded
-        let room = element.rect.expand(1);
-        check(
-            matches!(element.shape, Shape::Sign(_))
-                || element.text_places().all(|it| room.union(it) == room),
-            "leaves its box",
-        );
-
-        let label = element.captions.first().map(|caption| &caption.text);
-        match &element.id.kind {
-            ElementKind::Number(..) | ElementKind::Span(..) | ElementKind::Request(_) => {
-                check(label.is_some(), "has no label")
-            }
-            ElementKind::Key(key) => {
-                check(label.is_some_and(|it| !it.starts_with('+')), "has no name");
-                check(*keys_by_label.entry(label).or_insert(key) == key, "has another key's name");
-                check(counts_folded_keys(timeline, scene, element), "hides other keys");
-            }
-            ElementKind::Value(key) if label.is_some() => {
-                check(
-                    *values_by_label.entry((key, label)).or_insert(&element.aliases)
-                        == &element.aliases,
-                    "looks like another value",
-                );
-            }
-            _ => {}
-        }
-    }
-    flaws
-}
-
-fn counts_folded_keys(timeline: &Timeline, scene: &Scene, key: &Element) -> bool {
-    let machine = key.id.member.and_then(|member| timeline.world().machine(member));
-    let Some(server) = machine.and_then(|machine| machine.server.as_ref()) else { return true };
-    let own = || scene.elements.iter().filter(|element| element.id.member == key.id.member);
-    let drawn = own().filter(
-        |it| matches!(&it.id.kind, ElementKind::Key(key) if server.store().key_index(key).is_some()),
-    );
-
-    let folded = server.store().tree().len() - drawn.count();
-    let mut notes = own().filter(|it| {
-        matches!(
-            it.id.kind,
-            ElementKind::Key(_) | ElementKind::MoreKeys | ElementKind::Inner(Inner::Summary(_))
-        )
-    });
-    let number = measure::count(folded as i64);
-    folded == 0 || notes.any(|note| text(note).contains(&number[1..]))
-}
 
 fn frames(scene: &Scene) -> Vec<(Id, Rect)> {
     let is_frame = |it: &&Element| {
@@ -134,19 +65,6 @@ fn traffic_resizes_no_frame() {
 }
 
 #[test]
-fn columns_fold_several_at_a_time() {
-    let mut lab = after(3, &"put a 1; ".repeat(10));
-    let mut folds = [BTreeSet::new(), BTreeSet::new()];
-    for _ in 0..12 {
-        lab.run_to_end("put a 1; run 100ms");
-        let (rows, _) = Viewer::default().look(&lab);
-        folds[Axis::Index as usize].insert(rows.indexes[0].to);
-        folds[Axis::Revision as usize].insert(rows.revisions[0].to);
-    }
-    assert!(folds.iter().all(|ends| (6..=7).contains(&ends.len())), "{folds:?}");
-}
-
-#[test]
 fn each_of_two_waiting_requests_has_its_tally() {
     let (_, scene) = Viewer::default().look(&after(5, TWO_WAITING));
     shows(&scene, None, &["put pet fox", "c2: get pet"]);
@@ -154,12 +72,13 @@ fn each_of_two_waiting_requests_has_its_tally() {
 }
 
 #[test]
-fn a_watcher_only_marks_its_keys_at_its_member() {
+fn a_watcher_only_has_a_flag_at_its_member() {
     let (_, scene) = Viewer::default().look(&after(3, REAL_KEYS));
-    let marked = scene.elements.iter().filter(|element| element.style == Style::Watched);
-    let pod =
-        ElementKind::Generation { key: b"/registry/pods/default/nginx"[..].into(), created: 7 };
-    assert_eq!(Vec::from_iter(marked.map(|element| &element.id)), [&pod.of(MachineId(1))]);
+    let flags = scene
+        .elements
+        .iter()
+        .filter(|it| matches!(it.id.kind, ElementKind::Store(StorePart::Watcher(_))));
+    assert_eq!(Vec::from_iter(flags.map(|it| it.id.member)), [Some(MachineId(1))]);
 }
 
 #[test]
@@ -169,7 +88,7 @@ fn a_lease_only_has_a_time_at_the_leader() {
         .elements
         .iter()
         .filter(|it| matches!(it.id.kind, ElementKind::Grip(HandleId::Clock(..))));
-    assert_eq!(Vec::from_iter(clocks.map(text)), ["10 s", "", ""]);
+    assert_eq!(Vec::from_iter(clocks.map(text)), ["10 s left", "TTL 10 s", "TTL 10 s"]);
 }
 
 #[test]

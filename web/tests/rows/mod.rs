@@ -1,5 +1,6 @@
 //! All members side by side: the scenes are whole, they agree with the engine, and they move from cause to effect.
 
+mod agreement;
 mod cast;
 mod clusters;
 mod figure;
@@ -10,29 +11,27 @@ mod motion;
 mod opened;
 mod plain;
 mod terms;
-pub mod truth;
 
-use crate::{closeups::printed, drawing, support::words::EN};
+use crate::{checks::legible::faults, closeups::printed, drawing, support::words::EN};
 use account::cluster::tally::Topic;
 use engine::{
-    base::{MachineId, Rng},
+    base::MachineId,
     lab::{
         insight::story::Story,
         lesson::{View, play, read::read},
     },
-    sim::{MomentId, Scenario, timeline::Timeline},
+    sim::{MomentId, timeline::Timeline},
 };
 use figures::{
     Picture,
     options::{Choice, Half, Opened, Options, Section},
     read::{Rows, disks::Disks},
-    scene::{Element, ElementKind, Layer, Point, Rect, Scene, Shape, Style},
+    scene::{Element, ElementKind, Point, Scene, Shape, Style},
 };
 use model::{
     state::lab::{Lab, newest},
     text::Words,
 };
-use std::collections::BTreeSet;
 use web::views::pictures::stage::{summary, tables};
 
 /// The room for the picture at 1366×657 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
@@ -81,14 +80,19 @@ impl Viewer {
     }
 
     fn look_at(&self, lab: &Lab, story: Option<(&Story, usize)>) -> (Rows, Scene) {
+        let is_guided = self.is_guided || story.is_some();
         let options = Options {
             opened: self.open.map(|member| Opened { member, story, prefers_cards: false }),
             prompt: (!self.is_figure).then_some(Point { x: 0, y: 200 }),
-            is_figure: self.is_figure,
+            has_clients: self.is_figure,
+
             half: self.half,
-            is_guided: self.is_guided || story.is_some(),
+
             section: Section {
-                hides_future: self.is_guided || story.is_some(),
+                hides_future: is_guided,
+                hides_fate: is_guided,
+                hides_routine: is_guided,
+                names_roles: is_guided,
                 hides_steps: story.is_some(),
                 ..Section::default()
             },
@@ -137,147 +141,6 @@ pub fn count(scene: &Scene, is_it: impl Fn(&Element) -> bool) -> usize {
     scene.elements.iter().filter(|element| is_it(element)).count()
 }
 
-/// Returns a sentence for each identity that isn't unique, and for what overlaps or leaves the scene.
-pub fn faults(scene: &Scene) -> Vec<String> {
-    let whole = Rect { left: 0, top: 0, right: scene.width, bottom: scene.height };
-    let mut faults = Vec::new();
-    let mut ids = BTreeSet::new();
-    for element in scene.elements.iter().filter(|element| !ids.insert(&element.id)) {
-        faults.push(format!("{} is there twice", element.id));
-    }
-    let rests =
-        |element: &&Element| element.flight().is_none() && element.id.kind.layer() != Layer::Losses;
-    let resting: Vec<&Element> = scene.elements.iter().filter(rests).collect();
-    let places: Vec<Vec<Rect>> = resting.iter().map(|it| it.text_places().collect()).collect();
-    for (at, element) in resting.iter().enumerate() {
-        let layer = element.id.kind.layer();
-        let own = &places[at];
-        if own.iter().chain([&element.rect]).any(|rect| whole.union(*rect) != whole) {
-            faults.push(format!("{} leaves the scene", element.id));
-        }
-        for (other, texts) in resting[..at].iter().zip(&places) {
-            let are_siblings =
-                matches!(layer, Layer::Frames | Layer::Elements) && other.id.kind.layer() == layer;
-            let texts_meet = || own.iter().any(|one| texts.iter().any(|it| it.intersects(*one)));
-            if are_siblings && other.rect.intersects(element.rect) || texts_meet() {
-                faults.push(format!("{} overlaps {}", element.id, other.id));
-            }
-        }
-    }
-    faults
-}
-
-/// Returns a command for a random run: a request with a key that may be long, or a fault.
-pub fn random_line(rng: &mut Rng, members: u64) -> String {
-    let keys = [
-        "a",
-        "color",
-        "/registry/pods/shop/web-7d9f8c6b5-x2k4p",
-        "/registry/pods/blog/web-7d9f8c6b5-x2k4p",
-        "/registry/events/shop/web.17c2e9a41b03d",
-        "键很长的名字在这里",
-    ];
-    let key = keys[rng.below(keys.len() as u64) as usize];
-    let (member, client, number) = (1 + rng.below(members), 2 + rng.below(12), rng.below(40));
-    match rng.below(20) {
-        0 => format!(r#"request c1 put {key} '{{"kind":"Pod","restarts":{number}}}'"#),
-        1 => format!("request c1 put {key} 10.0.0.{number}:5432"),
-        2..5 => format!("request c1 put {key} {}", "w".repeat(1 + number as usize)),
-        5 => format!("request c1 del {key}"),
-        6 => format!("request c1 get {key}"),
-        7 => format!("c{client}: watch {key} --rev={}", number % 6),
-        8 => format!("request c1 lease grant {}", 2 + number * number * number),
-        9 => format!("request c1 compaction {}", 1 + number),
-        10 => format!(
-            "request c1 txn <<<$'\\n{}\\n\\n'",
-            (0..=number % 8).map(|n| format!("put {key}{n} {n}\\n")).collect::<String>()
-        ),
-        11 => format!("request c{client} load 200/s mix --keys=50 --for=200ms"),
-        12 => format!("crash n{member}"),
-        13 | 14 => format!("restart n{member}"),
-        15 => format!("isolate n{member}"),
-        16 => format!("c{client}: register {key} 10.0.0.1:80"),
-        17 => format!("pause c{client}"),
-        _ => "heal".into(),
-    }
-}
-
-/// Returns a command of a visitor who also cuts the network in every way.
-pub fn random_fault_or_line(rng: &mut Rng, members: u64) -> String {
-    let one = 1 + rng.below(members);
-    let other = 1 + rng.below(members);
-    let side = |side: &[u64]| side.iter().map(|id| format!("n{id} ")).collect::<String>();
-    let (left, right): (Vec<u64>, Vec<u64>) = (1..=members).partition(|_| rng.below(2) == 0);
-    match rng.below(16) {
-        0 => format!("partition {}| {}", side(&left), side(&right)),
-        1 => format!("cut n{one} -> n{other}"),
-        2 | 3 => format!("request c1 put a {other} --endpoints=n{one}"),
-        4 => format!("request c1 get a --endpoints=n{one}"),
-        5 => "request c1 del a".into(),
-        6 => (1..=members)
-            .map(|id| format!("cut n{id} -> n{one}; "))
-            .filter(|it| !it.starts_with(&format!("cut n{one} ")))
-            .collect(),
-        _ => random_line(rng, members),
-    }
-}
-
-#[test]
-fn the_rows_are_whole_and_true_in_random_runs() {
-    let chinese = Words::chinese();
-    let mut found = BTreeSet::new();
-    let mut seen = BTreeSet::new();
-    for seed in 0..sweep::size(9, 36) {
-        let mut rng = Rng::stream(seed, "rows", 0);
-        let members = 1 + seed % 9;
-        let usual = newest(members, seed);
-        let tiny = Scenario {
-            segment_bytes: 1024,
-            snapshot_count: 30,
-            catch_up_entries: 2,
-            ..usual.clone()
-        };
-        let mut lab = Lab::paused(Timeline::new(if seed % 2 == 0 { tiny } else { usual }));
-        lab.run_to_end("run until leader");
-        for _ in 0..28 {
-            lab.run_to_end(&random_fault_or_line(&mut rng, members));
-            for most_ms in [80, 900] {
-                lab.run_to_end(&format!("run {}ms", 1 + rng.below(most_ms)));
-                let viewer = Viewer {
-                    words: if rng.below(2) == 0 { Words::EN } else { chinese },
-                    room: ROOMS[rng.below(8) as usize],
-                    half: Some(if rng.below(2) == 0 { Half::Log } else { Half::Store }),
-                    open: None,
-                    choice: Choice {
-                        at: (rng.below(5) == 0).then(|| 1 + rng.below(30) as i64),
-                        ..Choice::default()
-                    },
-                    followed: None,
-                    is_guided: false,
-                    is_figure: false,
-                };
-                let (rows, scene) = viewer.look(&lab);
-                let wrong =
-                    faults(&scene).into_iter().chain(truth::lies(lab.timeline(), &rows, &scene));
-                let wrong = wrong.chain(legible::flaws(lab.timeline(), &scene));
-                let place =
-                    format!("seed {seed}, moment {}, {:?}", lab.timeline().cursor(), viewer.room);
-                found.extend(wrong.take(1).map(|fault| format!("{fault} ({place})")));
-                seen.extend(scene.elements.iter().map(|element| kind(&element.id.kind)));
-            }
-        }
-    }
-    assert!(found.is_empty(), "{}: {:#?}", found.len(), found.iter().take(60).collect::<Vec<_>>());
-    for kind in "Entry Entries Missing Change Changes Compacted Tally Yes Flag Lost Cut Cuts Verdict Waiting".split(' ') {
-        assert!(seen.contains(kind), "no run drew a {kind}");
-    }
-}
-
-/// Returns the name of an element's kind.
-fn kind(kind: &ElementKind) -> String {
-    format!("{kind:?}").chars().take_while(char::is_ascii_alphabetic).collect()
-}
-
 #[test]
 fn one_screen_shows_why_a_read_in_the_minority_waits() {
     let lines = "put pet cat; del pet; put pet dog; run 300ms; partition n1 n2 | n3 n4 n5; \
@@ -287,12 +150,7 @@ fn one_screen_shows_why_a_read_in_the_minority_waits() {
     shows(
         &scene,
         None,
-        &[
-            &EN.rows.verdict(2, 5, EN.rows.sides[0]),
-            &EN.rows.verdict(3, 5, EN.rows.sides[1]),
-            &EN.rows.read_index_open(15),
-            "get pet",
-        ],
+        &[&EN.rows.verdict(2, 5, EN.rows.sides[0]), &EN.rows.read_index_open(15), "get pet"],
     );
     shows(
         &scene,
@@ -388,7 +246,7 @@ fn the_setup_is_folded_until_you_choose_one_of_its_entries() {
     let viewer =
         Viewer { choice: Choice { at: Some(4), ..Choice::default() }, ..Viewer::default() };
     let (rows, scene) = viewer.look(&lab);
-    shows(&scene, Some(1), &["term 2", "begins"]);
+    shows(&scene, Some(1), &["term 2", "version"]);
     assert_eq!(rows.chosen[0].members.len(), 3);
 }
 
@@ -447,7 +305,7 @@ fn an_entry_is_committed_even_if_its_member_forgot_that() {
         "put x b --endpoints=n2; run 300ms; isolate n2; crash n2; restart n2; run 300ms; \
          get x --endpoints=n2 --command-timeout=10ms",
     );
-    let (rows, scene) = Viewer::default().look(&lab);
+    let (rows, scene) = Viewer { open: Some(MachineId(2)), ..Viewer::default() }.look(&lab);
     let log = rows.row(MachineId(2)).and_then(|row| row.log.as_ref().ok()).expect("it runs");
     assert!(log.has_forgotten_commit);
     let texts = texts(&scene, Some(2));

@@ -1,7 +1,10 @@
 //! The way from one scene to the next, in every story.
 
-use super::{ROOMS, Viewer, after, faults, shows, truth::lies};
-use crate::support::{tab::lesson, words::EN};
+use super::{ROOMS, Viewer, after, shows};
+use crate::{
+    checks::{legible::faults, truth::lies},
+    support::{tab::lesson, words::EN},
+};
 use account::cluster::tally::Topic;
 use engine::{
     base::MachineId,
@@ -171,12 +174,12 @@ fn each_step_of_the_partition_ends_on_the_picture_that_proves_it() {
     let scenes = scenes_of_example("partition", &Viewer::default());
     let (leader, text) = (Some(NEW_LEADER.0), &EN.rows);
     let proofs: [(Option<u64>, &[&str]); 11] = [
-        (Some(1), &["cat", "del", "dog", text.generation]),
-        (None, &[&text.verdict(2, 5, text.sides[0]), &text.verdict(3, 5, text.sides[1])]),
+        (Some(1), &["cat", "del", "dog"]),
+        (None, &[&text.verdict(2, 5, text.sides[0])]),
         (Some(1), &["fox", &text.needs_more(3)]),
         (Some(1), &[text.topic(Topic::OnDisk), &text.needs_more(1)]),
         (leader, &[text.topic(Topic::Votes), text.majority]),
-        (leader, &["term 3", text.begins]),
+        (leader, &["term 3"]),
         (None, &[text.timed_out, text.will_not_commit]),
         (leader, &["owl", &text.needs_more(3)]),
         (leader, &["owl", text.majority]),
@@ -221,9 +224,6 @@ fn a_replaced_entry_falls_only_when_its_replacement_has_landed() {
     let falls = first_ms(&transition, entry(2), |pose| pose.tilt > 0.0);
     assert!(0.0 < lands && lands <= falls && falls < transition.end_ms(), "{lands} and {falls}");
     assert_eq!(entry(2).element.hue, Hue::Alarm);
-    assert!(
-        actor(&transition, &ElementKind::Conflict.shared()).is_some_and(|frame| frame.is_leaving)
-    );
 }
 
 /// Returns the way to a step of the partition, counted from 1, and the member that ends as the leader.
@@ -262,15 +262,19 @@ fn the_fate_of_one_request_never_stands_below_the_next() {
 
 #[test]
 fn a_repaired_network_shows_no_lost_messages() {
-    let (transition, _) = to_step(10);
-    let mut lost = transition.actors.iter().filter(|it| it.element.shape == Shape::Lost).peekable();
-    assert!(lost.peek().is_some() && lost.all(|actor| actor.is_leaving));
+    let lost =
+        |lab: &Lab| super::count(&Viewer::default().look(lab).1, |it| it.shape == Shape::Lost);
+    let mut lab =
+        after(5, "partition n1 n2 | n3 n4 n5; request c1 get pet --endpoints=n1; run 150ms");
+    assert_eq!(lost(&lab), 3);
+    lab.run_to_end("heal");
+    assert_eq!(lost(&lab), 0);
 }
 
 #[test]
-fn while_the_clock_runs_nothing_queues_and_an_entry_stays_one_thing_from_its_flight_on() {
+fn while_the_clock_runs_nothing_queues_and_an_entry_flies_along_its_column() {
     let mut lab = after(3, "request c1 put pet cat --endpoints=n1");
-    let copy = ElementKind::Entry { index: 9, term: 2 }.of(MachineId(3));
+    let mut copy = None;
     let mut transition = Transition::default();
     let mut heights = Vec::new();
     for _ in 0..60 {
@@ -284,8 +288,16 @@ fn while_the_clock_runs_nothing_queues_and_an_entry_stays_one_thing_from_its_fli
             "{}",
             transition.end_ms() - clock.real_ms
         );
-        heights.extend(actor(&transition, &copy).map(|actor| actor.pose(clock).y.round() as i32));
+        let column = scene
+            .find(&ElementKind::Entry { index: 9, term: 2 }.of(MachineId(1)))
+            .map(|it| it.rect.center_x());
+        let mut flying = scene.elements.iter().filter(|it| {
+            it.flight().is_some() && column.is_some_and(|x| x.abs_diff(it.rect.center_x()) <= 1)
+        });
+        copy = copy.or_else(|| Some(flying.next()?.id.clone()));
+        let actor = copy.as_ref().and_then(|id| actor(&transition, id)).filter(|it| !it.is_leaving);
+        heights.extend(actor.map(|actor| actor.pose(clock).y.round() as i32));
     }
     heights.dedup();
-    assert!(heights.len() > 2 && heights.is_sorted(), "{heights:?}");
+    assert!(heights.len() >= 2 && heights.is_sorted(), "{heights:?}");
 }

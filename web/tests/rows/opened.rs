@@ -1,10 +1,14 @@
 //! An opened member and its stories: every story happens, moves from cause to effect, and is whole and true at every step.
 
-use super::{
-    Viewer, after, count, faults, legible::flaws, motion::check_step, random_line, shows,
-    truth::lies,
+use super::{Viewer, after, count, motion::check_step, shows};
+use crate::{
+    checks::{
+        commands::random_line,
+        legible::{faults, flaws},
+        truth::lies,
+    },
+    support::words::EN,
 };
-use crate::support::words::EN;
 use engine::{
     base::{MachineId, Release, Rng},
     lab::insight::story::{Kind, Story},
@@ -17,8 +21,8 @@ use figures::{
         staging::{CardId, KINDS, is_between_members, staging},
     },
     scene::{
-        Clock, Control, Element, ElementKind, Hue, Inner, Origin, Pace, Pose, Rect, Scene, Style,
-        Transition,
+        Axis, Clock, Control, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Shape,
+        Style, Tone, Transition,
     },
 };
 use model::{
@@ -175,7 +179,7 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
                 assert_eq!(scene.height, room.1, "{name}");
                 if is_between_members(&story, done) {
                     assert!(
-                        scene.find(&ElementKind::Sheet(0).shared()).is_some(),
+                        scene.find(&ElementKind::Title(Axis::Index).shared()).is_some(),
                         "{name} isn't in the rows"
                     );
                     continue;
@@ -403,7 +407,13 @@ fn folds_count_all_the_rows_of_a_large_store() {
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
     let (rows, scene) = inside(N1).look(&lab);
     let folded = rows.revisions[0].to - 1;
-    assert!(folded > 1990 && texts(&scene, N1, CardId::Database).contains(&&*format!("+{folded}")));
+    assert!(
+        folded > 1990
+            && texts(&scene, N1, CardId::Database)
+                .iter()
+                .any(|it| it.ends_with(&format!("2–{}", folded + 1))
+                    || it.ends_with(&format!("+{folded}")))
+    );
     assert_eq!(faults(&scene), [""; 0]);
 
     // the check itself sees a fold that has slipped onto its neighbour, and one that has left the picture
@@ -493,7 +503,10 @@ fn a_purge_says_how_many_segments_it_deletes() {
 
     let (_, steps) = play(StoryId::Purge);
     let (_, before) = steps.iter().find(|step| step.0 == Kind::Released).expect("the step");
-    let red = before.elements.iter().filter(|it| it.hue == Hue::Alarm);
+    let red = before
+        .elements
+        .iter()
+        .filter(|it| matches!(it.shape, Shape::File(_)) && it.captions[0].tone == Tone::Alarm);
     assert_eq!(
         Vec::from_iter(red.map(|it| it.captions[0].text.as_str())),
         ["segment 0", "segment 1"]
@@ -521,23 +534,6 @@ fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
     assert!(entry(800.0) < entry(0.0), "the columns shift");
     let gaps = [0.0, 400.0, 800.0].map(|ms| x(ElementKind::Applied, ms) - entry(ms));
     assert!(gaps.iter().all(|gap| (gap - gaps[0]).abs() < 2.0), "{gaps:?}");
-}
-
-#[test]
-fn a_replaced_entry_moves_with_its_row_before_it_falls() {
-    let (member, steps) = play(StoryId::Lost);
-    let at = steps.iter().position(|step| step.0 == Kind::Dropped).expect("the step");
-    let transition =
-        Transition::at_rest(&steps[at - 1].1).towards(&steps[at].1, Pace::Step, Clock::default());
-    let mut entries = transition.actors.iter().filter(|it| {
-        it.element.id.member == Some(member)
-            && matches!(it.element.id.kind, ElementKind::Entry { .. })
-    });
-    let row = Pose::of(entries.next().expect("the replacement").element.rect).y;
-    let replaced = entries.find(|it| it.is_leaving).expect("the old entry");
-    let y = |real_ms| replaced.pose(Clock { real_ms, virtual_us: None }).y;
-    assert_ne!(y(0.0), row, "the row moves");
-    assert_eq!(y(800.0), row);
 }
 
 #[test]

@@ -1,7 +1,11 @@
 //! The logs alone: every answer is the engine's, and Figure 7 is the paper's.
 
-use super::{ROOMS, after, count, faults, legible, random_fault_or_line, shows, texts};
+use super::{ROOMS, after, count, shows, texts};
 use crate::{
+    checks::{
+        commands::random_fault_or_line,
+        legible::{self, faults},
+    },
     closeups::printed,
     drawing,
     support::{tab::Tab, words::EN},
@@ -140,8 +144,7 @@ fn a_probe_goes_back_before_the_entries_come_and_no_column_moves() {
         places.insert(entry.rect.left);
         if texts(&scene, Some(7)).contains(&"?") {
             assert!(
-                count(&scene, |it| it.flight().is_some()
-                    && it.rect.center_x() == entry.rect.center_x())
+                count(&scene, |it| it.flight().is_some() && it.rect.center_x() >= entry.rect.left)
                     > 0
             );
         }

@@ -14,6 +14,7 @@ use syn::{Expr, Item, Local, Pat, Path, spanned::Spanned, visit::Visit};
 const FOLDERS: &[&str] = &[
     "web/model/src/explain/",
     "web/model/src/text/",
+    "web/figures/src/text/",
     "engine/src/lab/insight/journal/",
     "engine/src/lab/insight/weight.rs",
 ];

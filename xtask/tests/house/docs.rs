@@ -199,9 +199,12 @@ fn named_labels(text: &str) -> Vec<String> {
 
 /// Returns the page's texts in a language. A text with a colon or a placeholder is cut there, as the docs cut it.
 fn page_labels(language: &str) -> BTreeSet<String> {
-    let folder = format!("/web/model/src/text/{language}/");
+    let folders = ["model", "figures"].map(|it| format!("/web/{it}/src/text/{language}/"));
     let mut labels = BTreeSet::new();
-    for path in TREE.iter().filter(|path| path.starts_with(&folder) && on_disk(path).is_file()) {
+    for path in TREE
+        .iter()
+        .filter(|path| folders.iter().any(|it| path.starts_with(it)) && on_disk(path).is_file())
+    {
         for line in read(path).lines() {
             let texts: Vec<&str> = if path.ends_with(".rs") {
                 line.split('"').skip(1).step_by(2).collect()

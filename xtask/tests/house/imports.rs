@@ -116,23 +116,18 @@ const PAGE_LAYERS: &[&str] = &[
     "explain",
     "present",
     "text",
-    "scene",
     "browser",
     "ui",
+    "views::pictures::content",
+    "views::pictures::details",
     "views::pictures::player",
     "views::pictures::spotlight",
     "views::pictures::pace",
-    "views::pictures::handles",
-    "views::pictures::parts",
     "views::pictures::menus",
     "views::pictures::legend",
-    "views::pictures::ring",
-    "views::pictures::rows",
     "views::pictures::inside",
     "views::pictures::lanes",
     "views::pictures::programs",
-    "views::pictures::roles",
-    "views::pictures::members",
     "views::pictures::modules",
     "views::pictures::stage",
     "views::timeline",
@@ -382,7 +377,7 @@ const TRACE_READERS: [&str; 7] = [
 fn only_a_few_files_of_the_page_look_into_a_trace() {
     let mut readers = Vec::new();
     for Facts { source: Source { name, text }, .. } in
-        sources("web/src/").into_iter().chain(sources("web/model/src/"))
+        ["web/src/", "web/model/src/", "web/figures/src/"].into_iter().flat_map(sources)
     {
         // without one of these names, code can neither get a trace nor take it apart
         let product = text.lines().take_while(|line| *line != "#[cfg(test)]");

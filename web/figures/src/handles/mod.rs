@@ -225,4 +225,3 @@ const REST_SIZE: i32 = 28;
 const PLUG_WIDTH: i32 = 14;
 pub const PLUG: &str = "M-4 -6h8q3 0 3 3v6q0 3 -3 3h-8q-3 0 -3 -3v-6q0 -3 3 -3Z";
 pub const SCISSORS: &str = "M-3 -4a3 3 0 1 0 0 .1L9 5M-3 4a3 3 0 1 1 0 -.1L9 -5";
-pub const CLOCK: &str = "M-7 0a7 7 0 0 1 14 0a7 7 0 0 1 -14 0ZM0 -4v4M0 0l3 2";

@@ -29,8 +29,8 @@ impl HandleBuilder<'_> {
             }
             let Some((subject, form)) = self.subject(&element.id) else { continue };
             // a generation holds its first change, and isn't a copy of it
-            let is_caption = matches!(element.id.kind, ElementKind::ChangeCaption { .. });
-            if has_copies && form != Form::Generation && !is_caption {
+
+            if has_copies && form != Form::Generation {
                 self.gestures.subjects.insert(element.id.clone(), subject);
             }
             if element.control != Control::None {
@@ -75,9 +75,7 @@ impl HandleBuilder<'_> {
             ElementKind::Number(Axis::Revision, revision) => {
                 (Subject::Revision(revision), Form::Revision)
             }
-            ElementKind::Change { revision, .. } | ElementKind::ChangeCaption { revision, .. } => {
-                (Subject::Revision(revision), Form::Change)
-            }
+            ElementKind::Change { revision, .. } => (Subject::Revision(revision), Form::Change),
             ElementKind::Generation { created: created @ 1.., .. } => {
                 (Subject::Revision(created), Form::Generation)
             }

@@ -1,5 +1,5 @@
 //! What a layout depends on, besides the members and their faults. Traffic changes none of it,
-//! except by adding the first few keys, or once keys, values or numbers get long.
+//! except once keys, values or numbers get long.
 
 use crate::{
     omitted::Omitted,
@@ -41,8 +41,6 @@ pub struct LayoutHints {
     pub has_long_values: bool,
     /// The bytes of the longest key.
     pub key_bytes: usize,
-    /// Counted up to `SAMPLED_KEYS`.
-    pub key_count: usize,
     /// The digits of the newest applied index.
     pub digits: usize,
 }
@@ -69,7 +67,7 @@ impl LayoutHints {
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
             key_bytes: keys.iter().map(|(key, _)| key.len()).max().unwrap_or(0),
-            key_count: keys.len(),
+
             digits: server.map_or(0, |it| it.applied()).to_string().len(),
         }
     }

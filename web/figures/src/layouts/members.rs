@@ -14,7 +14,6 @@ use crate::{
         Row, Rows, Source,
         disks::Disks,
         members::{ListedMember, MemberList},
-        request::{Progress, Wait},
     },
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Hue, Layer, Rect, Scene, Style, TYPE_SIZE, Text,
@@ -27,7 +26,10 @@ use crate::{
         missing_entry,
     },
 };
-use account::cluster::frame::{Role, Standing};
+use account::{
+    cluster::frame::{Role, Standing},
+    request::{Progress, Wait},
+};
 use engine::base::NOWHERE;
 
 /// The type follows the stage's width, from a phone to a slide.

@@ -1,7 +1,10 @@
 //! The clients of an article's figure: you, and the others that act or watch in its section.
 
-use super::{Rows, Source, entry::label::Label, reply::endpoint, request::Request};
-use account::survey::{has_story, recent_acts};
+use super::{Rows, Source, entry::label::Label, reply::endpoint};
+use account::{
+    request::Request,
+    survey::{has_story, recent_acts},
+};
 use engine::{
     base::{MachineId, stable_sort::Order},
     etcd::server,

@@ -10,12 +10,12 @@ use super::{
     Rows,
     entry::label::{Label, Purpose},
     inside::watchers::{Cursor, is_watched},
-    request::Progress,
     turn::Reveal,
 };
 use account::{
     answer::Answer,
     cluster::{frame::PacketView, message::Class},
+    request::Progress,
     steps::StepKind,
 };
 use engine::{

@@ -16,17 +16,18 @@ pub mod network;
 pub mod outlook;
 mod pins;
 pub mod reply;
-pub mod request;
 pub mod roles;
 pub mod script;
 mod source;
 pub mod staging;
 pub mod store;
 pub mod terms;
+mod told_request;
 pub mod turn;
 
 use crate::{
     omitted::Omitted,
+    read::entry::label::Label,
     scene::columns::{Column, columns},
 };
 use account::{
@@ -34,6 +35,7 @@ use account::{
         frame::{MemberView, PacketView},
         tally::{Tally, Topic},
     },
+    request::{Progress, Request, Wait},
     steps::{StepKind, Turn},
 };
 use clients::Client;
@@ -54,7 +56,6 @@ use narration::{Narration, Remark};
 use network::Network;
 use outlook::Outlook;
 use pins::Pins;
-use request::{Progress, Request, Wait};
 use script::Script;
 pub use source::Source;
 use staging::CardId;
@@ -187,7 +188,8 @@ impl Rows {
         pin: impl FnOnce(&[Contents], &mut Pins),
     ) -> Rows {
         let Source { timeline, frame, choice, opened, .. } = *source;
-        let script = opened.and_then(|opened| Script::new(opened, timeline.cursor()));
+        let (script, now) =
+            (opened.and_then(|it| Script::new(it, timeline.cursor())), timeline.now());
         // a story has turns of its own
         let playhead = source.playhead.filter(|_| script.is_none());
         let reveal =
@@ -201,14 +203,11 @@ impl Rows {
         let focus = focus(script.as_ref(), request.as_ref());
         let (outlook, narration) = (source.outlook(), source.narration());
         pins.add_steps(&outlook, narration.step.as_ref(), script.is_some(), source.omitted);
-        pins.revisions
-            .extend(request.as_ref().and_then(|it| it.reads_at).filter(|_| store_keys > 0));
-        pins.revisions
-            .extend(request.iter().flat_map(|it| &it.returned).map(|(_, revision)| *revision));
+        pins.add_read(request.as_ref(), store_keys > 0);
         pin(&members, &mut pins);
         internal::hide_housekeeping(source, &members, &mut pins);
-        let agreement = log::agreement(&members);
-        let setup_end = internal::setup_end(&members);
+        let (agreement, setup_end) = (log::agreement(&members), internal::setup_end(&members));
+
         let (indexes, index_count) =
             log::axis(&members, choice, &pins, &focus, agreement, setup_end, capacity);
         let (keys, (revisions, revision_count)) =
@@ -230,7 +229,7 @@ impl Rows {
         let network = Network::read(timeline, frame, &rows, request.as_ref(), script.as_ref());
         let open = members.iter().find(|it| Some(it.view.id) == opened.map(|it| it.member));
         let inside = open.map(|member| {
-            let (now, compaction) = (timeline.now(), member.compaction(source));
+            let compaction = member.compaction(source);
             let (focus, indexes, revisions) = (&focus, &indexes[..], &revisions[..]);
             Reader { member, now, compaction, focus, indexes, revisions, describe: &describe }
                 .inside()
@@ -241,7 +240,7 @@ impl Rows {
             stores: Vec::new(),
             clients: Vec::new(),
             client_names: source.section.client_names.to_vec(),
-            now: timeline.now(),
+            now,
             chosen: log::chosen(&members, choice, timeline, agreement),
             network,
             outlook,
@@ -440,7 +439,7 @@ fn requests(
 ) -> (Option<Request>, Option<Request>) {
     let timeline = source.timeline;
     if let Some(script) = script {
-        return (Request::of_story(timeline, script), None);
+        return (told_request::of_story(timeline, script), None);
     }
     // a lesson says itself what to look at
     let is_outdated = !source.section.keeps_answer
@@ -454,7 +453,7 @@ fn requests(
         if is_flood(timeline) { None } else { Request::second(timeline, followed.as_ref()) };
 
     if let Some((request, reveal)) = followed.as_mut().zip(reveal) {
-        request.hold_back(reveal);
+        told_request::hold_back(request, reveal);
     }
     (followed, second)
 }
@@ -490,7 +489,7 @@ fn focus(script: Option<&Script>, request: Option<&Request>) -> Focus {
         focus.index = focus.index.or(request.index).or(request.flag.map(|flag| flag.index));
         focus.revision = focus.revision.or(request.written).or(request.read);
         // the start of a range needn't be a key
-        if !request.label.is_range || request.read.is_some() {
+        if !Label::of_request(&request.asked).is_range || request.read.is_some() {
             focus.keys.extend(request.key.clone());
         }
         focus.keys.extend(request.returned.iter().skip(1).map(|(key, _)| key.clone()));

@@ -1,11 +1,12 @@
 //! Who can reach whom, and the messages between the rows.
 
-use super::{Row, log::Entry, request::Request, script::Script};
+use super::{Row, log::Entry, script::Script};
 use account::{
     cluster::{
         frame::{Frame, PacketView},
         sides::Sides,
     },
+    request::{Lost, Request},
     survey::is_majority,
 };
 use engine::{
@@ -60,16 +61,6 @@ pub struct Message {
     pub is_doomed: bool,
     /// The entries that it carries and that have a column, if the receiver doesn't have them yet.
     pub entries: Vec<Entry>,
-}
-
-/// A message that didn't arrive.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Lost {
-    pub from: MachineId,
-    pub to: MachineId,
-    /// It reached the machine, but no process took it.
-    pub is_lost_at_receiver: bool,
-    pub is_followed: bool,
 }
 
 impl Network {

@@ -4,11 +4,10 @@ use super::{
     Contents, Source,
     entry::label::{Label, mentions},
     outlook::Outlook,
-    request::Request,
     store,
 };
 use crate::omitted::Omitted;
-use account::{answer::Answer, steps::Step};
+use account::{answer::Answer, request::Request, steps::Step};
 use engine::{
     base::{Bytes, MachineId},
     lab::script::{Clause, clause::Figure},
@@ -35,6 +34,13 @@ pub(super) struct Pins {
 }
 
 impl Pins {
+    /// Gives a column to each revision that a read has returned, and to the one that it asks for if a flag `marks` that.
+    pub fn add_read(&mut self, request: Option<&Request>, marks: bool) {
+        let Some(request) = request else { return };
+        self.revisions.extend(request.reads_at.filter(|_| marks));
+        self.revisions.extend(request.returned.iter().map(|(_, revision)| *revision));
+    }
+
     /// Adds the subjects of all steps of the action. If they don't all fit, the current one does.
     pub fn add_steps(
         &mut self,

@@ -70,8 +70,6 @@ pub enum ElementKind {
     Role,
     /// What else there is to say about a member, beside its circle.
     Note,
-    /// The requests of other clients.
-    Waiting,
 
     /// Two entries at one index are different elements.
     Entry {
@@ -85,9 +83,6 @@ pub enum ElementKind {
     },
     /// The entries that a member lacks.
     Missing,
-    /// The first index at which the logs differ.
-    Conflict,
-    ConflictCaption,
     Applied,
     AppliedCaption,
     /// Why a log or a store is blank.
@@ -98,22 +93,12 @@ pub enum ElementKind {
         key: Bytes,
         created: i64,
     },
-    GenerationCaption,
-    /// The stretch of a generation from one change to the next, if it has a colour of its own.
-    Version {
-        key: Bytes,
-        revision: i64,
-    },
     /// The word beside a value that another member has replaced.
     Stale(Bytes),
     MoreKeys,
     MoreWatchers,
     /// A put or a tombstone.
     Change {
-        key: Bytes,
-        revision: i64,
-    },
-    ChangeCaption {
         key: Bytes,
         revision: i64,
     },
@@ -155,7 +140,6 @@ pub enum ElementKind {
     /// A voter's yes in a tally.
     Yes(Topic, MachineId),
 
-    Message(PacketId),
     /// The way of a message that stands still.
     Track(PacketId),
     /// The way that a message of the followed request has taken.
@@ -229,7 +213,6 @@ pub enum Ring {
     Halo,
     /// The ground around a circle, and the empty track of its election timer.
     Rim,
-    TimerTrack,
     /// The cross at a member that is down.
     Down,
     Card,
@@ -244,7 +227,6 @@ pub enum Ring {
     Applied(Index),
     /// An entry that has left its log, and the line through it.
     Dropped,
-    Strike,
     /// Your figure, where the page has no card for you.
     You,
 
@@ -286,9 +268,9 @@ impl Ring {
     fn layer(self) -> Layer {
         use Ring::*;
         match self {
-            Down | CableEnd | Strike => Layer::Badges,
-            Card | Shadow | Halo | Rim | TimerTrack | Link(..) | Wire(..) | Tail(_) | Tether
-            | Rift | Applied(_) | ClientWire(_) => Layer::Lines,
+            Down | CableEnd => Layer::Badges,
+            Card | Shadow | Halo | Rim | Link(..) | Wire(..) | Tail(_) | Tether | Rift
+            | Applied(_) | ClientWire(_) => Layer::Lines,
             Drum | DrumName | Dropped | You | Client(_) | ClientLink(_) | Trouble(_) | MoreTags
             | Bubble(_) => Layer::Elements,
             Tear(..) | Quality(..) | Pile(..) | Packet(_) => Layer::Losses,
@@ -357,8 +339,6 @@ pub enum Inner {
     Subject(CardId),
     /// A part's name in etcd's source.
     SourceName(CardId),
-    /// The word below your figure, and the bubble above it.
-    ClientName,
     Answer,
     /// What an empty card is for, and a column in it that is still free.
     Hint(CardId),
@@ -450,7 +430,6 @@ impl Inner {
             | Name(_)
             | Summary(_)
             | SourceName(_)
-            | ClientName
             | Answer
             | Hint(_)
             | LinkName(_)
@@ -517,17 +496,9 @@ impl ElementKind {
             Detail { layer, .. } => *layer,
             Second(part) => part.layer(),
             Sheet(_) => Layer::Ground,
-            Version { .. } => Layer::Ways,
-            Divider
-            | Timer
-            | Compacted
-            | Thread
-            | Pole
-            | Conflict
-            | Trail { .. }
-            | Cut { .. }
-            | Track(_)
-            | Message(_) => Layer::Lines,
+            Divider | Timer | Compacted | Thread | Pole | Trail { .. } | Cut { .. } | Track(_) => {
+                Layer::Lines
+            }
             Generation { .. } | Tally(_) => Layer::Frames,
             Verdict(_)
             | Title(_)
@@ -536,22 +507,18 @@ impl ElementKind {
             | Member
             | Role
             | Note
-            | Waiting
             | Entry { .. }
             | PendingCaption
             | Entries { .. }
             | Missing
             | Applied
             | AppliedCaption
-            | ConflictCaption
             | MoreKeys
             | MoreWatchers
             | Blank(_)
             | Key(_)
-            | GenerationCaption
             | Stale(_)
             | Change { .. }
-            | ChangeCaption { .. }
             | Changes { .. }
             | Value(_)
             | Revision
@@ -573,7 +540,7 @@ impl ElementKind {
 
     pub(super) fn lies_on_band(&self) -> bool {
         use ElementKind::*;
-        matches!(self, Value(_) | Change { .. } | ChangeCaption { .. })
+        matches!(self, Value(_) | Change { .. })
     }
 
     pub fn is_tally(&self) -> bool {

@@ -70,12 +70,6 @@ impl<'a> Scale<'a> {
         Scale { first_width, pitch, internal_width: width, ..self }
     }
 
-    /// Keeps at least this much room from the start of the last column on.
-    pub fn with_last_width(self, width: i32) -> Scale<'a> {
-        let pitch = self.pitch.min(self.pitch_beside(width));
-        Scale { first_width: pitch, pitch, ..self }
-    }
-
     /// Returns the part of a line that a column has, counted from 0.
     pub fn column(&self, position: usize, line: Rect) -> Rect {
         Rect { left: self.edge(position), right: self.edge(position + 1), ..line }

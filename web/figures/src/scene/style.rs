@@ -64,8 +64,6 @@ pub enum Style {
     Broken,
     /// A link of the ring.
     Link,
-    /// The empty part of an election timer.
-    Track,
     /// The unseen margin in which a line can be clicked.
     Reach,
 }
@@ -109,7 +107,7 @@ impl Style {
             Style::Heavy => "is-heavy",
             Style::Broken => "is-broken",
             Style::Link => "is-link",
-            Style::Track => "is-track",
+
             Style::Reach => "is-reach",
         }
     }

@@ -48,7 +48,9 @@ impl<'a> Numbers<'a> {
 
     /// Returns the width that a column needs for its number or its range.
     pub fn width(painter: &Painter, column: &Column) -> i32 {
-        painter.theme.width(&text(column.from, column.to)) + painter.theme.gap
+        let theme = &painter.theme;
+        theme.width(&text(column.from, column.to))
+            + if column.is_fold() { theme.padding } else { theme.gap }
     }
 
     pub fn draw(&self, painter: &Painter, scene: &mut Scene, line: Rect) {
@@ -69,7 +71,12 @@ impl<'a> Numbers<'a> {
             } else {
                 Tone::Muted
             };
-            let text = theme.fit([text(column.from, to).tone(tone)], frame.width() - theme.stroke);
+            let dots = column.is_fold().then(|| Text::literal("…"));
+            let wordings = [text(column.from, to)].into_iter().chain(dots).map(|it| it.tone(tone));
+            let text = theme.fit(wordings, frame.width() - theme.stroke);
+            if text.is_empty() {
+                continue;
+            }
             let width = (theme.width(&text) + theme.padding).max(theme.button_height);
             let rect = frame.at_most(width, theme.button_height);
 

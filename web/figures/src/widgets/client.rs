@@ -7,17 +7,16 @@ use super::{
     wording::verb,
 };
 use crate::{
-    read::{
-        Rows,
-        clients::Client,
-        request::{Progress, Request, Wait},
-    },
+    read::{Rows, clients::Client, entry::label::Label},
     scene::{
         Anchor, Beat, Element, ElementKind, Em, Glyph, Hue, Inner, Point, Rect, Ring, Scene, Shape,
         Style, Text, Theme, Tone,
     },
 };
-use account::answer::Answer;
+use account::{
+    answer::Answer,
+    request::{Progress, Request, Wait},
+};
 use engine::{
     etcd::server::RpcError,
     lab::script::TERMINAL,
@@ -160,7 +159,9 @@ impl Bubble<'_> {
         // a client that watches its own write learns more from the event than from the OK
         let newest = client.events.as_ref().and_then(|events| events.last());
         let bubble = match &client.request {
-            Some(request) if request.has_ended() && newest == Some(&request.label) => {
+            Some(request)
+                if request.has_ended() && newest == Some(&Label::of_request(&request.asked)) =>
+            {
                 self.received(painter, width)
             }
             // on its way, it's a message on the wire
@@ -209,7 +210,8 @@ impl Painter<'_> {
     pub fn request_bubble(&self, request: &Request, width: i32) -> Element {
         let (theme, id) = (&self.theme, ElementKind::Request(request.began).shared());
         let Progress::Ended(answer) = &request.progress else {
-            let wordings = self.label_wordings(&request.label).into_iter().map(Text::bold);
+            let wordings =
+                self.label_wordings(&Label::of_request(&request.asked)).into_iter().map(Text::bold);
             let bubble = self.pill(id, theme.fit(wordings, width).tone(Tone::Hue), Style::Dashed);
             // an answer that is on its way isn't the client's yet
             let waiting = Request { progress: Progress::Waiting(Wait::Other), ..request.clone() };
@@ -230,7 +232,7 @@ impl Painter<'_> {
             wordings.insert(0, face.clone() + word);
         }
         // a write's entry is in the picture, but nothing else says that this was a read
-        if answer.is_timeout() && verb(&request.label) == "get" {
+        if answer.is_timeout() && verb(&Label::of_request(&request.asked)) == "get" {
             wordings.insert(0, Text::literal("get:") + wordings[0].clone());
         }
         let text = theme.fit(wordings.into_iter().map(Text::bold), width).tone(Tone::Hue);

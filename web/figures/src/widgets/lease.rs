@@ -67,7 +67,7 @@ impl LeaseGauge<'_> {
             _ if left == 0 => words.inside.expired.into(),
             Some(leader) => words.store.lease_left(left, leader),
             // a new leader adds an election timeout
-            None if left > ttl => words.inside.extended(ttl, left - ttl),
+            None if left > ttl && self.key.is_none() => words.inside.extended(ttl, left - ttl),
             None => words.store.lease_short(left),
         };
         let tone = if left == 0 { Tone::Alarm } else { Tone::Ink };

@@ -104,11 +104,16 @@ impl Log<'_> {
             return;
         }
 
-        // a fold is too narrow to be divided, so it shows how safe its last entry is
+        // a fold is too narrow to be divided, and one snapshot stands for all entries that are cut
+        let is_one = |one: &Cell, next: &Cell| {
+            one.piece.column == next.piece.column
+                || (one.safety, next.safety) == (Safety::Cut, Safety::Cut)
+        };
         let struck = reveal.and_then(Reveal::struck);
-        for cells in log.cells.chunk_by(|one, next| one.piece.column == next.piece.column) {
+        for cells in log.cells.chunk_by(is_one) {
             let (first, last) = (&cells[0], &cells[cells.len() - 1]);
-            let rect = painter.in_column(self.scale.column(last.piece.column, line));
+            let [start, end] = [first, last].map(|cell| self.scale.column(cell.piece.column, line));
+            let rect = painter.in_column(Rect { left: start.left, ..end });
             if rect.width() <= 0 {
                 continue;
             }
@@ -165,9 +170,9 @@ impl Log<'_> {
         let text = theme.fit(wordings.into_iter().chain([ellipsis()]), rect.width());
 
         // a box around committed entries would suggest that a compaction has removed them
-        let style = match last.safety {
-            _ if first.safety == Safety::Cut => Style::Hollow,
-            Safety::Committed | Safety::Cut => Style::Clear,
+        let style = match first.safety {
+            Safety::Cut => Style::Hollow,
+            Safety::Committed => Style::Clear,
             Safety::Stored | Safety::NotOnDisk => Style::Dashed,
         };
         let exit = if last.safety == Safety::Cut { Exit::Compacted } else { Exit::Folded };
@@ -177,7 +182,7 @@ impl Log<'_> {
             .tile(id, &[text], style, rect)
             .shape(outline(painter, rect))
             .hue(if view.is_down() { Hue::Grey } else { Hue::Term(last.term) })
-            .classes(classes(last.safety, view.is_down()))
+            .classes(classes(first.safety, view.is_down()))
             .aliases(is_setup.then(|| "setup".into()))
             .aliases((first.safety == Safety::Cut).then(|| "snapshot".into()))
             .takes(Axis::Index, from..=to, exit)
@@ -204,9 +209,6 @@ impl Log<'_> {
         let rect = painter.in_column(Rect { left: self.scale.column(first, line).left, ..end });
 
         let mut wordings = Vec::new();
-        if self.is_at_step(Kind::Needed) {
-            wordings.push(Text::words(painter.words.inside.wanted(log.last + 1)).tone(Tone::Alarm));
-        }
         if log.behind > 1 && !self.rows.omitted.indexes {
             wordings.push(Text::words(painter.words.rows.behind(log.behind)).tone(Tone::Alarm));
         }

@@ -80,8 +80,13 @@ impl<'a> Member<'a> {
         let mut body = self.body(circle);
         let rim = Member::rim(circle);
         scene.add(
-            Element::new(Ring::Rim.of(view.id), rim, body.shape.clone(), Style::Paper)
-                .hue(body.hue),
+            Element::new(
+                Ring::Rim.of(view.id),
+                rim.clamp(bounds),
+                body.shape.clone(),
+                Style::Paper,
+            )
+            .hue(body.hue),
         );
         if let Some(name) = &self.name {
             let states =

@@ -2,13 +2,13 @@
 
 use super::{Painter, whole_or_cut, wording::verb};
 use crate::{
-    read::{
-        request::{Flag, Progress, Request, Wait},
-        script::Script,
-    },
+    read::{entry::label::Label, script::Script},
     scene::{Anchor, Beat, Control, Element, ElementKind, Hue, Rect, Shape, Style, Text, Tone},
 };
-use account::answer::Answer;
+use account::{
+    answer::Answer,
+    request::{Flag, Progress, Request, Wait},
+};
 use engine::lab::{
     insight::{fate::Fate, story::Kind},
     script::TERMINAL,
@@ -24,7 +24,7 @@ impl Painter<'_> {
             vec![self.request_title(request, width), theme.fit(statuses, width)]
         } else {
             // the answer matters more than the question, which keeps its verb
-            let verb = theme.width(&Text::literal(verb(&request.label)).bold());
+            let verb = theme.width(&Text::literal(verb(&Label::of_request(&request.asked))).bold());
             let status = theme.fit(statuses, width - verb - theme.gap);
             vec![self.request_title(request, width - theme.width(&status) - theme.gap) + status]
         };
@@ -47,15 +47,17 @@ impl Painter<'_> {
         let hue = if matches!(answer, Some(Answer::Failed { .. })) { Hue::Alarm } else { Hue::You };
         // an answer that you didn't see being asked still comes after its causes
         let beat = if answer.is_some() { Beat::Answer } else { Beat::Request };
-        let aliases =
-            answer.map_or_else(|| request.label.aliases(), |it| vec![self.words.rows.answer(it)]);
+        let aliases = answer.map_or_else(
+            || Label::of_request(&request.asked).aliases(),
+            |it| vec![self.words.rows.answer(it)],
+        );
         let name = self.words.stage.see_inside(request.member);
         element.hue(hue).beat(beat).aliases(aliases).control(Control::Button(name))
     }
 
     /// Returns `put pet cat`, or as much of it as fits.
     pub(super) fn request_title(&self, request: &Request, width: i32) -> Text {
-        let label = &request.label;
+        let label = &Label::of_request(&request.asked);
         let verb = verb(label);
         let mut titles = Vec::new();
         if let Some(key) = &label.key {

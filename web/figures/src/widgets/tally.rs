@@ -7,12 +7,15 @@
 
 use super::{Painter, wording::verb};
 use crate::{
-    read::request::Request,
+    read::entry::label::Label,
     scene::{
         Anchor, Beat, Element, ElementKind, Hue, Id, Origin, Point, Rect, Scene, Shape, Style, Text,
     },
 };
-use account::cluster::tally::{Tally, Topic};
+use account::{
+    cluster::tally::{Tally, Topic},
+    request::Request,
+};
 use engine::base::Term;
 
 #[derive(Clone, Copy)]
@@ -195,7 +198,9 @@ impl Painter<'_> {
             if has_names { named } else { (theme.dot + theme.stroke).min(frame.width() / needed) };
 
         let mut rest = frame.width() - pitch * needed;
-        let verb = boxed.request.map(|it| self.spaced(&Text::literal(verb(&it.label)).bold()));
+        let verb = boxed
+            .request
+            .map(|it| self.spaced(&Text::literal(verb(&Label::of_request(&it.asked))).bold()));
         let reserved = if has_two_lines { 0 } else { verb.unwrap_or(0) };
         let outcome = theme.fit([outcome].into_iter().chain(sign), rest - reserved - theme.gap);
         rest = if has_two_lines { frame.width() } else { rest - self.spaced(&outcome) };

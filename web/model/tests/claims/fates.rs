@@ -6,6 +6,7 @@ use account::{
     Account,
     answer::{Answer, has_no_verdict},
     cluster::frame,
+    request::Progress,
     survey::recent_acts,
 };
 use engine::{
@@ -22,7 +23,7 @@ use engine::{
 };
 use figures::{
     options::Options,
-    read::{Capacity, Rows, Source, disks::Disks, reply::replies, request::Progress},
+    read::{Capacity, Rows, Source, disks::Disks, reply::replies},
     scene::Theme,
 };
 use model::{

@@ -2,6 +2,7 @@
 
 mod fates;
 mod forecasts;
+mod narrators;
 mod oracle;
 mod sentences;
 
@@ -9,7 +10,7 @@ use crate::support::{
     random_run::{at_moments_of_recovery, at_moments_of_run, runs},
     words::{ANY, EN, N1, N2, N3, N4, N5, fill_gap, has_phrase},
 };
-use account::cluster;
+use account::{cluster, request::obstacle::Obstacle};
 use engine::{
     base::MachineId,
     sim::{Scenario, check::Property, timeline::Timeline},
@@ -20,7 +21,6 @@ use model::{
             self, Claim, Headline, Outcome, Report,
             answer::{Answer, Freshness},
             change::{Change, ChangeKind},
-            obstacle::Obstacle,
             request::{Asked, Waiting},
         },
         tools::because::{Because, Principle},

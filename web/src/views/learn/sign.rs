@@ -47,16 +47,16 @@ fn writes(sample: &mut Sample, words: Words) {
     for (number, y, role) in
         [(1, 22, Role::Leader), (2, 54, Role::Follower), (3, 86, Role::Follower)]
     {
-        sample.member(&member(number, role, 2), square(34, y, 28));
-        sample.entry(Some("cat"), 2, Safety::Committed, square(76, y, 28));
+        sample.member(&member(number, role, 2), square(48, y, 28));
+        sample.entry(Some("cat"), 2, Safety::Committed, square(90, y, 28));
         if number < 3 {
-            sample.entry(Some("dog"), 2, Safety::Committed, square(108, y, 28));
+            sample.entry(Some("dog"), 2, Safety::Committed, square(122, y, 28));
         } else {
-            sample.missing(square(108, y, 28));
+            sample.missing(square(122, y, 28));
         }
     }
     let text = Text::words(words.learn.sign_majority).bold().tone(Tone::Muted);
-    sample.text(&text, Rect::between(136, 280, 38, 20), Anchor::Start);
+    sample.text(&text, Rect::between(150, 280, 38, 20), Anchor::Start);
 }
 
 fn elections(sample: &mut Sample, _: Words) {
@@ -96,7 +96,7 @@ fn watches(sample: &mut Sample, _: Words) {
 }
 
 fn leases(sample: &mut Sample, _: Words) {
-    for (id, is_paused, seconds_left, y) in [(1, true, 1, 26), (2, false, 7, 76)] {
+    for (id, is_paused, seconds_left, y) in [(2, true, 1, 26), (3, false, 7, 76)] {
         sample.client(ClientFigure { id, is_paused }, square(32, y, 40));
         sample.lease(Some(seconds_left), Rect::between(70, 280, y, 24));
     }
@@ -120,7 +120,7 @@ fn disk(sample: &mut Sample, words: Words) {
 }
 
 fn kubernetes(sample: &mut Sample, words: Words) {
-    for (id, name, x) in [(1, "kubectl", 45), (2, "scheduler", 136), (3, "kubelet", 227)] {
+    for (id, name, x) in [(2, "kubectl", 45), (3, "scheduler", 136), (4, "kubelet", 227)] {
         sample.client(ClientFigure { id, is_paused: false }, square(x, 17, 32));
         sample.text(&Text::words(name).bold(), Rect::around(x, 46, 90, 18), Anchor::Middle);
     }

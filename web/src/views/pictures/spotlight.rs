@@ -145,9 +145,7 @@ impl<'a> Stage<'a> {
         let is_aside = |kind: &ElementKind| {
             matches!(
                 kind,
-                ElementKind::ChangeCaption { .. }
-                    | ElementKind::Inner(Inner::Recipient)
-                    | ElementKind::Store(StorePart::Others)
+                ElementKind::Inner(Inner::Recipient) | ElementKind::Store(StorePart::Others)
             )
         };
         self.at(member, |element| says(element, label) && !is_aside(&element.id.kind))

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     read::{
         self, Row, Rows,
-        entry::label::Purpose,
+        entry::label::{Label, Purpose},
         log::{Cell, Entry, Safety},
     },
     scene::{
@@ -81,7 +81,7 @@ impl LogColumns {
         let coming = rows.request.as_ref().filter(|it| it.index.is_none() && it.flag.is_none());
         let coming = match coming {
             Some(request) => {
-                let entry = Entry::unlogged(request.label.clone());
+                let entry = Entry::unlogged(Label::of_request(&request.asked));
                 EntryTile::new(&entry, Safety::Stored, faces.of(rows, &entry))
                     .width(&painter, tile.height())
                     + theme.gap
@@ -145,7 +145,10 @@ fn shown_columns(rows: &Rows, columns: &[Column], widths: &[i32], room: i32) -> 
         wanted.filter_map(|index| columns.iter().position(|it| it.is(Some(index as i64))));
     let coming = (widths.len() > rows.indexes.len()).then(|| widths.len() - 1);
     let newest = columns.iter().rposition(|it| !it.is_fold());
-    let is_asked = rows.request.as_ref().is_some_and(|it| it.label.purpose == Purpose::Put);
+    let is_asked = rows
+        .request
+        .as_ref()
+        .is_some_and(|it| Label::of_request(&it.asked).purpose == Purpose::Put);
     let subject = own.next().or(coming.filter(|_| is_asked)).or(newest).or(coming);
     let Some(subject) = subject else { return 0..columns.len().min(1) };
 

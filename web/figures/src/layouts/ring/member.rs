@@ -82,6 +82,16 @@ impl Drawing<'_> {
     /// Writes at each card what sets its member apart. A follower needs no word.
     pub(super) fn standings(&self, scene: &mut Scene, space: &mut Room) {
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
+        // while all is in one term, its number tells nothing
+        let cells = self.rows.rows.iter().flat_map(|row| &row.log).flat_map(|log| &log.cells);
+        let mut terms = cells
+            .flat_map(|cell| &cell.entry)
+            .map(|entry| entry.term)
+            .chain(self.rows.rows.iter().map(|row| row.member.term));
+        let has_several_terms = terms.next().is_some_and(|first| terms.any(|it| it != first))
+            || self.options.section.names_roles
+            || self.rows.names_each_term
+            || self.layout.sheets.len() > 1;
         for (row, seat) in self.seated_rows().filter(|_| self.has_cards) {
             let view = &row.member;
             // a tally names its candidate's role and term
@@ -107,7 +117,11 @@ impl Drawing<'_> {
                 .filter(|_| is_named)
                 .map(|_| self.role(view))
                 .unwrap_or_default();
-            let term = if self.names_term(view, seat) { self.term(view) } else { Text::default() };
+            let term = if has_several_terms && self.names_term(view, seat) {
+                self.term(view)
+            } else {
+                Text::default()
+            };
             // without room for both, a crown or a cross says the role
             let choices = [
                 [role.clone(), term.clone()],

@@ -7,12 +7,8 @@ use super::{
     space::{Prefer, Room},
 };
 use crate::{
-    read::{
-        Row,
-        narration::Remark,
-        request::{Progress, Request, Wait},
-    },
-    scene::{Anchor, Element, Em, Origin, Rect, Scene, Style, Text, Tone},
+    read::{Row, entry::label::Label, narration::Remark},
+    scene::{Anchor, Element, Em, Origin, Point, Rect, Scene, Style, Text, Tone},
     widgets::{Painter, TallyBox, message::MAX_WORDS_WIDTH},
 };
 use account::{
@@ -21,6 +17,7 @@ use account::{
         frame::Role,
         tally::{Tally, Topic},
     },
+    request::{Progress, Request, Wait},
 };
 use engine::{
     base::{MachineId, stable_sort::Order},
@@ -82,10 +79,12 @@ impl Drawing<'_> {
         if let Some(sign) = self.painter.sign(&self.rows.narration) {
             let network =
                 self.layout.seats.iter().map(|seat| self.layout.disc(seat)).reduce(Rect::union);
-            scene.add(Element {
-                rect: sign.rect.translate(network.unwrap_or_default().center()),
-                ..sign
-            });
+            let (middle, step) =
+                (sign.rect.translate(network.unwrap_or_default().center()), sign.rect.height());
+            let places =
+                [0, -1, 1, -2, 2].map(|steps| middle.translate(Point { x: 0, y: steps * step }));
+            let place = places.into_iter().find(|rect| space.is_free(*rect));
+            scene.elements.extend(place.map(|rect| Element { rect, ..sign }));
         }
     }
 
@@ -116,11 +115,7 @@ impl Drawing<'_> {
 
             let is_on_card =
                 |it: &Request| it.client == TERMINAL && self.options.omits_your_command;
-            here.take_if(|it| {
-                let is_plain =
-                    matches!(it.progress, Progress::Waiting(Wait::Other | Wait::Step(_)));
-                is_on_card(it) && is_plain && !it.is_doomed && !it.is_serializable
-            });
+            here.take_if(|it| is_on_card(it) && !it.is_notable());
             // beside the tally of your request, an earlier one would compete with it
             let is_crowded = is_second && row.tally.is_some() && !self.options.section.names_roles;
             here.take_if(|it| is_crowded && it.client != TERMINAL && it.is_waiting());
@@ -208,7 +203,9 @@ impl Drawing<'_> {
                 .map(|it| Text::words(words.rows.read_index(it.index))),
             // a value such as “Failed” would be read together with “on disk”
             Topic::OnDisk | Topic::Confirmed => request.map(|it| {
-                let word = self.painter.label_word(&it.label, self.theme.px(MAX_WORDS_WIDTH));
+                let word = self
+                    .painter
+                    .label_word(&Label::of_request(&it.asked), self.theme.px(MAX_WORDS_WIDTH));
                 let index = it.index.filter(|_| !word.is_pictorial() && !self.rows.omitted.indexes);
                 index.map_or(word, |index| Text::words(words.rows.entry_name(index)))
             }),

@@ -2,14 +2,17 @@
 
 use super::Drawing;
 use crate::{
-    read::request::{Progress, Request, Wait},
+    read::entry::label::Label,
     scene::{
         Anchor, Beat, CubicBezier, Element, ElementKind, Hue, Inner, Origin, Point, Rect, Scene,
         Shape, Style, Text,
     },
     widgets::FreeSpace,
 };
-use account::cluster::{frame::Role, message::Class};
+use account::{
+    cluster::{frame::Role, message::Class},
+    request::{Progress, Request, Wait},
+};
 use engine::{
     base::{MachineId, stable_sort::Order},
     lab::insight::story::Kind,
@@ -78,7 +81,7 @@ impl Drawing<'_> {
         let request = self.rows.request.as_ref();
         Some(match self.rows.step()? {
             Kind::ReadIndex => Text::literal("index?"),
-            Kind::PassedOn => Text::literal(&request?.label.top),
+            Kind::PassedOn => Text::literal(Label::of_request(&request?.asked).top),
             Kind::Heartbeats => Text::words(text.heartbeat),
             Kind::IndexKnown | Kind::Behind | Kind::Trusted => {
                 Text::literal(format!("index {}", self.rows.focus.index?))

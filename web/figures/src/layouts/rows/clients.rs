@@ -2,10 +2,11 @@
 
 use super::Drawing;
 use crate::{
-    read::{clients::Client, request::Request},
+    read::clients::Client,
     scene::{Element, ElementKind, Em, Point, PointF, Polyline, Rect, Ring, Scene, Style},
     widgets::{Bubble, ClientFigure, ClientFrames},
 };
+use account::request::Request;
 use engine::{
     base::{ClientId, stable_sort::Order},
     lab::script::TERMINAL,

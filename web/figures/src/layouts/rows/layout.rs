@@ -92,7 +92,7 @@ pub(super) struct Sizes {
 }
 
 impl Sizes {
-    /// `keys` is the number of keys that want a line.
+    /// `keys` is the number of keys that a lesson lists. Those that traffic adds mustn't move a row.
     pub fn new(hints: &LayoutHints, members: usize, keys: usize) -> Sizes {
         let (theme, omitted, members) = (&hints.theme, hints.omitted, members.max(1) as i32);
         let is_phone = hints.stage.width() < theme.px(BESIDE_WIDTH);

@@ -21,7 +21,7 @@ use crate::{
     read::{
         Capacity, Row, Rows, Source,
         disks::Disks,
-        entry::label::Purpose,
+        entry::label::{Label, Purpose},
         inside::{Inside, backend::Tile},
         log::{Entry, Safety},
         staging::{CardId, Link},
@@ -229,9 +229,12 @@ impl Drawing<'_> {
             return;
         };
         let mut requests = self.rows.clients.iter().flat_map(|client| &client.request);
-        let put = requests.find(|request| request.label.purpose == Purpose::Put);
+        let put =
+            requests.find(|request| Label::of_request(&request.asked).purpose == Purpose::Put);
         let is_own = |entry: &Entry| {
-            put.is_some_and(|it| it.index == Some(entry.index) && it.label == entry.label)
+            put.is_some_and(|it| {
+                it.index == Some(entry.index) && Label::of_request(&it.asked) == entry.label
+            })
         };
         let entries = wal.records.iter().flat_map(|(_, entry)| entry);
         let entries = Vec::from_iter(entries.filter(|it| !it.label.purpose.is_internal()));

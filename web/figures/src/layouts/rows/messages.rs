@@ -4,7 +4,7 @@ use super::{Drawing, RowFrames};
 use crate::{
     read::{
         intent::{self, Intent, Phrase, has_load, is_distraction, is_heartbeat_news},
-        network::{self, Cut, Lost},
+        network::{self, Cut},
     },
     scene::{
         Anchor, Beat, Control, CubicBezier, Element, ElementKind, Em, Hue, Origin, Point, Polyline,
@@ -15,7 +15,7 @@ use crate::{
         message::{Course, Lane, Route},
     },
 };
-use account::cluster::message::Class;
+use account::{cluster::message::Class, request::Lost};
 use engine::{
     base::{ClientId, MachineId},
     sim::Peer,
@@ -222,6 +222,10 @@ impl Drawing<'_> {
     }
 
     fn lost(&self, scene: &mut Scene, lost: Lost) {
+        // it makes no difference any more
+        if lost.is_followed && self.rows.request.as_ref().is_some_and(|it| it.is_doomed) {
+            return;
+        }
         // in a plain picture, the cross on the member says enough
         if lost.is_lost_at_receiver && self.rows.omitted.indexes {
             return;

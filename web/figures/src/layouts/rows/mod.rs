@@ -14,7 +14,7 @@
 //!
 //! 1. Give it an identity in `web/figures/src/scene/id.rs`, and a value in `web/figures/src/read/`.
 //! 2. Draw it in `web/figures/src/widgets/`, and place it in this folder.
-//! 3. Check it against the engine in `web/figures/tests/truth.rs`.
+//! 3. Check it against the engine in `web/figures/tests/checks/truth.rs`.
 
 mod arrows;
 mod clients;
@@ -30,14 +30,14 @@ use crate::{
     handles::HandleBuilder,
     omitted::Omitted,
     options::Options,
-    read::{Capacity, Row, Rows, Source, disks::Disks, log::Safety, request::Flag},
+    read::{Capacity, Row, Rows, Source, disks::Disks, log::Safety},
     scene::{
         Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Layer, Point, Rect, Ring,
         Scale, Scene, Shape, Style, Text, Theme,
     },
     widgets::{Faces, Log, Member, Numbers, Painter, detail_id, tear},
 };
-use account::cluster::frame::Role;
+use account::{cluster::frame::Role, request::Flag};
 pub use layout::figure_height;
 use layout::{Layout, MIN_COLUMNS, RowFrames, Sizes};
 pub use machine::{is_machine, machine_height};
@@ -74,7 +74,7 @@ pub fn draw(
     let mut hints = hints.grown(|theme| figure_height(theme, members, omitted, width));
     // in a member's story, it's only the card of the log that is left out
     hints.omitted.log &= source.opened.is_none();
-    let keys = source.figure.cast.keys.as_ref().map_or(hints.key_count, Vec::len);
+    let keys = source.figure.cast.keys.as_ref().map_or(1, Vec::len);
     let mut capacity = Sizes::new(&hints, members, keys).capacity(&hints);
 
     // how wide the columns are only shows once they're read

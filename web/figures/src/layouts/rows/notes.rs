@@ -9,24 +9,31 @@ use crate::{
         Row,
         narration::Remark,
         reply::{at_member, replies},
-        request::{Progress, Request},
     },
     scene::{
-        Anchor, Beat, Element, ElementKind, Em, Hue, Id, Point, Rect, Ring, Scene, Shape, Style,
-        Text, Tone,
+        Anchor, Beat, Element, ElementKind, Em, Hue, Id, Layer, Point, Rect, Ring, Scene, Shape,
+        Style, Text, Tone,
     },
     widgets::{DroppedEntries, FreeSpace, Painter, TallyBox, member::label, store::watcher_flag},
 };
 use account::{
     answer::Answer,
-    cluster::{frame::Role, tally::Topic},
+    cluster::{
+        frame::Role,
+        tally::{Tally, Topic},
+    },
+    request::{Progress, Request, Wait},
 };
-use engine::{base::MachineId, lab::script::TERMINAL};
+use engine::{
+    base::MachineId,
+    lab::{insight::story::Kind, script::TERMINAL},
+};
 
 /// In less room, a tally would only be dots.
 const MIN_TALLY_WIDTH: Em = Em(9.0);
 /// In this room, it has all its words.
 const WHOLE_TALLY_WIDTH: Em = Em(19.0);
+const MAX_EARLIER: usize = 3;
 const MAX_DROPPED: usize = 3;
 const MAX_WATCHERS: usize = 3;
 
@@ -44,7 +51,8 @@ impl Drawing<'_> {
         // in this order, the more important note gets its room first
         for (row, frames) in self.placed_rows() {
             self.requests(notes, frames);
-            self.tally(notes, row, frames);
+            self.tallies(notes, row, frames);
+            self.wanted_entry(notes, row, frames);
             self.dropped(notes, row, frames);
             self.watchers(notes, row, frames);
         }
@@ -78,7 +86,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns your last answer at each member, if there's another side to compare it with, or if it's bad.
+    /// Returns your last answers at each member, if there's another side to compare it with, or if it's bad.
     pub(super) fn earlier_answers(&self, handles: &HandleBuilder) -> Vec<(MachineId, Element)> {
         if handles.visibility != HandleVisibility::Shown || self.hints.has_clients {
             return Vec::new();
@@ -88,7 +96,8 @@ impl Drawing<'_> {
         all.retain(|reply| {
             reply.answer.is_some() && self.rows.requests().all(|it| it.began != reply.began)
         });
-        let newest = self.layout.rows.iter().flat_map(|frames| at_member(&all, frames.member, 1));
+        let newest =
+            self.layout.rows.iter().flat_map(|frames| at_member(&all, frames.member, MAX_EARLIER));
         newest.map(|reply| (reply.member, handles.reply(reply, self.sizes.log.width()))).collect()
     }
 
@@ -113,12 +122,29 @@ impl Drawing<'_> {
         [on_card, Rect { left: log.left, right, top, bottom: top + height }]
     }
 
+    /// Returns what the store leaves of a card.
+    fn end_of_card(&self, notes: &Notes, frames: &RowFrames) -> Rect {
+        let own =
+            notes.scene.elements.iter().filter(|it| {
+                it.id.kind.layer() > Layer::Ground && it.rect.intersects(frames.entries)
+            });
+        let left =
+            own.map(|it| it.rect.right).fold(frames.entries.left, i32::max) + self.theme.padding;
+        Rect {
+            left: left.min(self.sizes.store.right),
+            right: self.sizes.store.right,
+            ..frames.entries
+        }
+    }
+
     fn places(&self, notes: &Notes, lines: &[Rect], size: Rect) -> Vec<Rect> {
         lines.iter().flat_map(|line| notes.space.along(*line, size, self.theme.padding)).collect()
     }
 
     fn place(&self, notes: &mut Notes, frames: &RowFrames, note: Element) -> Option<Rect> {
-        let places = self.places(notes, &self.lines(frames, note.rect.height()), note.rect);
+        let [on_card, below] = self.lines(frames, note.rect.height());
+        let places =
+            self.places(notes, &[on_card, below, self.end_of_card(notes, frames)], note.rect);
         notes.space.place(notes.scene, note, places)
     }
 
@@ -152,7 +178,7 @@ impl Drawing<'_> {
         for request in here.filter_map(|request| self.rows.as_told(request)) {
             if request.client == TERMINAL
                 && self.options.omits_your_command
-                && !request.is_notable()
+                && (!request.is_notable() || self.is_in_vain(frames))
             {
                 continue;
             }
@@ -160,6 +186,16 @@ impl Drawing<'_> {
             let note = painter.request(&request, self.rows.script.as_ref(), below);
             self.place(notes, frames, Element { style: Style::Soft, shape: Shape::Round, ..note });
         }
+    }
+
+    /// Returns true if your write waits at a member and will never commit, and your card has its command.
+    fn is_in_vain(&self, frames: &RowFrames) -> bool {
+        let told = self.rows.request.as_ref().and_then(|it| self.rows.as_told(it));
+        self.options.omits_your_command
+            && told.is_some_and(|it| {
+                (it.client, it.member, it.progress)
+                    == (TERMINAL, frames.member, Progress::Waiting(Wait::InVain))
+            })
     }
 
     /// Returns why a request waits, or why it has failed.
@@ -184,19 +220,57 @@ impl Drawing<'_> {
         self.chip(id, text.map(Text::words).unwrap_or_default(), hue)
     }
 
-    fn tally(&self, notes: &mut Notes, row: &Row, frames: &RowFrames) {
-        // a pre-vote is tried again and again, so only a step that tells it has its tally
-        let is_told = self.rows.narration.step.is_some();
-        let Some(tally) = row.tally.as_ref().filter(|it| is_told || it.topic != Topic::PreVotes)
-        else {
-            return;
-        };
-        if self.rows.omitted.details && matches!(tally.topic, Topic::PreVotes | Topic::Votes) {
-            return;
+    /// Says in a story which entry the leader can't send any more.
+    fn wanted_entry(&self, notes: &mut Notes, row: &Row, frames: &RowFrames) {
+        let script = self
+            .rows
+            .script
+            .as_ref()
+            .filter(|it| it.member == frames.member && it.step.kind == Kind::Needed);
+        if let (Some(_), Ok(log)) = (script, &row.log) {
+            let text =
+                Text::words(self.painter.words.inside.wanted(log.last + 1)).tone(Tone::Alarm);
+            self.place(
+                notes,
+                frames,
+                self.chip(ElementKind::Note.of(frames.member), text, Hue::Alarm),
+            );
         }
+    }
 
-        let (painter, boxed) = (self.small(), TallyBox::new(tally, row.member.term));
-        let height = painter.theme.chip_height + painter.theme.stroke;
+    fn tallies(&self, notes: &mut Notes, row: &Row, frames: &RowFrames) {
+        let second = self.rows.second_request.as_ref().and_then(|it| it.tally.as_ref());
+        for (tally, is_second) in
+            [(row.tally.as_ref(), false), (second.filter(|it| it.member == frames.member), true)]
+        {
+            let is_drawn = |tally: &&Tally| match tally.topic {
+                // a pre-vote is tried again and again, so only a step that tells it has its tally
+                Topic::PreVotes => self.rows.narration.step.is_some() && !self.rows.omitted.details,
+                Topic::Votes => !self.rows.omitted.details,
+                Topic::OnDisk | Topic::Confirmed | Topic::StillLeader => {
+                    !is_second || !self.hints.has_clients
+                }
+            };
+            if let Some(tally) = tally.filter(is_drawn) {
+                self.tally(
+                    notes,
+                    frames,
+                    TallyBox { is_second, ..TallyBox::new(tally, row.member.term) },
+                );
+            }
+        }
+    }
+
+    fn tally(&self, notes: &mut Notes, frames: &RowFrames, boxed: TallyBox) {
+        // where the cards are close, it's as small as it can be
+        let is_close = self.sizes.pitch - self.sizes.tile
+            <= self.small().theme.chip_height + self.theme.stroke;
+        let painter = if is_close {
+            self.painter.with_theme(self.theme.with_type_size(0))
+        } else {
+            self.small()
+        };
+        let height = painter.theme.chip_height + if is_close { 0 } else { painter.theme.stroke };
         let [on_card, below] = self.lines(frames, height);
         // on a phone, the words of messages need its start
         let indent = if self.sizes.is_phone { self.sizes.tile } else { 0 };
@@ -207,6 +281,7 @@ impl Drawing<'_> {
             Rect { left: below.left + indent, ..below },
             // in a tear, a button may take the end of the line
             Rect { right: self.sizes.log.right.min(below.right), ..below },
+            self.end_of_card(notes, frames).with_height(height),
             on_card.with_height(height.min(on_card.height())),
         ];
         for line in lines.into_iter().filter(|it| it.width() >= self.theme.px(MIN_TALLY_WIDTH)) {
@@ -253,7 +328,10 @@ impl Drawing<'_> {
         let speaks =
             side().min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id);
         let is_stranded = sheet.verdict.is_some_and(|verdict| !verdict.is_majority);
-        if speaks && (is_stranded || sheet.cluster.is_some()) && !rows.omitted.details {
+        if let Some(request) = rows.request.as_ref().filter(|_| self.is_in_vain(frames)) {
+            let text = Text::words(words.rows.will_not_commit).bold().tone(Tone::Alarm);
+            all.push((ElementKind::Request(request.began).shared(), text));
+        } else if speaks && (is_stranded || sheet.cluster.is_some()) && !rows.omitted.details {
             let tone = if is_stranded { Tone::Alarm } else { Tone::Ink };
             let [on_card, _] = self.lines(frames, 0);
             let room = on_card.width().max(self.theme.px(MIN_TALLY_WIDTH));

@@ -80,7 +80,7 @@ pub(super) fn widths(painter: &Painter, sizes: &Sizes, rows: &Rows) -> Vec<i32> 
     }
     let lines = KeyLines::new(sizes, rows);
     let (theme, least) =
-        (&lines.theme, lines.height + if sizes.is_phone { 0 } else { lines.theme.gap });
+        (&lines.theme, lines.height + if sizes.is_phone { 0 } else { lines.height / 5 });
     let mut widths = Vec::from_iter(rows.revisions.iter().map(|column| match column.is_fold() {
         true if sizes.is_phone => theme.line_height,
         true => Numbers::width(painter, column),

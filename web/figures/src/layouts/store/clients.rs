@@ -7,18 +7,17 @@ use crate::{
         entry::label::Label,
         intent as ring,
         intent::{Intent, has_load},
-        request::Progress,
     },
     scene::{
-        Anchor, Beat, CubicBezier, Element, Em, Hue, Id, Layer, Point, Polyline, Rect, Ring, Scene,
-        Shape, StorePart, Style, Text, Tone,
+        Anchor, Beat, Element, Em, Hue, Id, Layer, Point, Polyline, Rect, Ring, Scene, Shape,
+        StorePart, Style, Text, Tone,
     },
     widgets::{
         ClientFigure, Message,
         message::{Course, Lane, Route},
     },
 };
-use account::answer::Answer;
+use account::{answer::Answer, request::Progress};
 use engine::{
     base::stable_sort::Order,
     etcd::{
@@ -65,16 +64,10 @@ impl Drawing<'_> {
             frame.take_bottom(theme.stroke);
             let figure = frame.take_left(frame.height());
             ClientFigure::of(client).draw(&self.painter, scene, figure, Some(name));
-            if let Some(flag) = flag_of(scene, client) {
-                let wire = CubicBezier::vertical(flag.center_bottom(), figure.center_top());
-                scene.add(
-                    Element::curve(Ring::ClientWire(client.id).shared(), wire, Style::Faint)
-                        .hue(ClientFigure::of(client).hue()),
-                );
-            }
             frame.take_left(theme.padding);
 
-            let bubble = self.bubble(client, frame.width());
+            let bubble = self.bubble(client, frame.width() - theme.gap);
+            let bubble = bubble.filter(|it| it.rect.width() + theme.gap <= frame.width());
             let room = frame.width() - bubble.as_ref().map_or(0, |it| it.rect.width() + theme.gap);
             self.events(scene, client, &mut frame, room);
             if let Some(mut bubble) = bubble {

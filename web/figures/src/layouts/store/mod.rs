@@ -261,6 +261,7 @@ impl Drawing<'_> {
     fn name_below(&mut self, scene: &mut Scene, id: Id, text: &Text, frame: Rect) {
         let label = self.painter.theme.label(id, text, frame, Anchor::Middle).beat(Beat::Store);
         let place = label.rect.clamp_x(self.frames.footer);
-        self.frames.space.place(scene, label, [place]);
+        let lower = place.translate(Point { x: 0, y: place.height() });
+        self.frames.space.place(scene, label, [place, lower]);
     }
 }

@@ -174,6 +174,7 @@ impl Label {
             }
             Request::Compact(compaction) => Label::new("compact", compaction.revision),
             Request::LeaseGrant(grant) => Label::new("lease", format!("{} s", grant.ttl)),
+            Request::LeaseKeepAlive(_) => Label::new("keep-alive", ""),
             Request::LeaseRevoke(revoke) => Label::new("revoke", lease(revoke.id)),
             // a request names its member by an ID or an address, which are too long for a label
             Request::MemberPromote(_) => Label::new("promote", ""),

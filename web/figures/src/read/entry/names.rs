@@ -3,6 +3,7 @@
 use super::short_names::{Drawn, ShortNames, WrittenAt};
 use crate::read::{
     Rows,
+    entry::label::Label,
     store::{Change, Keys, view::StoreView},
 };
 
@@ -17,7 +18,7 @@ impl Rows {
             drawn.add_label(event, WrittenAt::Unknown);
         }
         for request in self.requests().chain(self.clients.iter().flat_map(|it| &it.request)) {
-            drawn.add_label(&request.label, WrittenAt::Unknown);
+            drawn.add_label(&Label::of_request(&request.asked), WrittenAt::Unknown);
             if let Some(key) = &request.key {
                 drawn.add(key, request.found_value(), WrittenAt::Unknown);
             }

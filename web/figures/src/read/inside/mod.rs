@@ -6,9 +6,9 @@ pub mod leases;
 pub mod wal;
 pub mod watchers;
 
-use super::{Blank, Contents, Rows, Source, log::Entry, request::Request, staging::Facet};
+use super::{Blank, Contents, Rows, Source, log::Entry, staging::Facet};
 use crate::scene::columns::Column;
-use account::survey::recent_acts;
+use account::{request::Request, survey::recent_acts};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft,

@@ -4,7 +4,11 @@ use super::{
     KEYS,
     view::{Difference, StoreView},
 };
-use crate::read::{Contents, Pins, Row, Rows, Source, entry::label::Purpose, network::Sheet};
+use crate::read::{
+    Contents, Pins, Row, Rows, Source,
+    entry::label::{Label, Purpose},
+    network::Sheet,
+};
 use account::survey::recent_acts;
 use engine::{
     base::{Bytes, MachineId, stable_sort::Order},
@@ -25,7 +29,10 @@ pub(crate) fn stores(
     key_count: usize,
 ) -> Vec<StoreView> {
     // the room is made before the first put leaves, so that nothing moves while it travels
-    let is_put = rows.request.as_ref().is_some_and(|it| it.label.purpose == Purpose::Put);
+    let is_put = rows
+        .request
+        .as_ref()
+        .is_some_and(|it| Label::of_request(&it.asked).purpose == Purpose::Put);
     let has_past = rows.rows.iter().flat_map(|row| &row.store).any(|it| it.count > 0);
     if key_count == 0 || rows.keys.is_empty() || !(is_put || has_past) {
         return Vec::new();

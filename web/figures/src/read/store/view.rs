@@ -9,11 +9,11 @@ use crate::{
             leases::Lease,
             watchers::{Cursor, is_watched},
         },
-        request::Request,
         staging::Facet,
     },
     scene::columns::{Column, columns},
 };
+use account::request::Request;
 use engine::{
     base::{Bytes, MachineId, Time},
     etcd::{mvcc::Store, server::Response},

@@ -85,7 +85,6 @@ words! {
         applied: "applied";
         in_all(n: usize): "{n} in all";
         expired: "expired";
-        left_of(left: i64, ttl: i64): "{left} of {ttl} s left";
         seconds(left: i64): "{left} s";
         extended(ttl: i64, extra: i64): "{ttl} + {extra} s left";
         ttl(ttl: i64): "TTL {ttl} s";

@@ -11,7 +11,6 @@ words! {
     pub struct RingWords {
         log: "log";
         store: "store";
-        on_disk_only: "on disk, not committed";
         you: "you";
         timer: "election timer";
         timer_more: "runs down";

@@ -54,11 +54,6 @@ words! {
         old: "old";
         other_keys(n: usize): { 1 => "+{n} key", _ => "+{n} keys" };
         generation: "a generation: one life of a key";
-        generation_begins: "a generation begins";
-        goes: "goes";
-        stays: "stays";
-        generation_goes: "this generation goes";
-        stays_readable: "stays: it’s the value at the line";
         watches: "watches";
         answered: "answered";
         on_its_way: "on its way";

@@ -28,7 +28,7 @@ use crate::{
 pub use flags::watcher_flag;
 
 /// The widest column, for short values and for long ones.
-const SHORT_PITCH: Em = Em(5.8);
+const SHORT_PITCH: Em = Em(6.6);
 const LONG_PITCH: Em = Em(12.0);
 const SHORT_VALUE_BYTES: usize = 7;
 /// The names of the keys, and the notes after their lines, each get at most this part of the width.

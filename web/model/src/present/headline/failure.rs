@@ -1,7 +1,10 @@
 //! A request that has ended with an error, and the member's grounds for it.
 
-use super::{Situation, effect::WriteStatus, obstacle::Obstacle, request::Asked};
-use account::{answer::has_no_verdict, decisions::command::Grounds, survey::reaches};
+use super::{Situation, effect::WriteStatus, request::Asked};
+use account::{
+    answer::has_no_verdict, decisions::command::Grounds, request::obstacle::Obstacle,
+    survey::reaches,
+};
 use engine::{base::MachineId, etcd::server::RpcError, sim::ClientError};
 
 /// A request that has ended with an error.

@@ -27,7 +27,7 @@ mod cluster;
 pub mod effect;
 mod event;
 pub mod failure;
-pub mod obstacle;
+
 pub mod offline;
 mod outcome;
 pub mod queue;

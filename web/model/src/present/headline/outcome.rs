@@ -7,13 +7,14 @@ use super::{
     change::{Change, change},
     effect::FOLLOWED_MOMENTS,
     failure::Failure,
-    obstacle::Obstacle,
     offline::Offline,
     queue::Queued,
     request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
-use account::{decisions::command::ended_commands, survey::recent_acts};
+use account::{
+    decisions::command::ended_commands, request::obstacle::Obstacle, survey::recent_acts,
+};
 use engine::{
     base::{Index, MachineId, Text},
     lab::script::{TERMINAL, syntax::print},

@@ -5,13 +5,13 @@ use super::{
     answer::{self, Answer},
     effect::{FOLLOWED_MOMENTS, WriteStatus},
     failure::Failure,
-    obstacle::{self, Obstacle},
     offline::Offline,
     queue::Queued,
     watcher::{self, Watcher, WatcherState},
 };
 use account::{
     decisions::command::{Record, ended_commands},
+    request::obstacle::{self, Obstacle},
     steps::{Step, StepKind},
     survey::{is_removed, recent_acts},
 };

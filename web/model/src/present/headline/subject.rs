@@ -6,13 +6,13 @@ use super::{
     campaign::Campaign,
     change::{Change, ChangeKind},
     failure::Failure,
-    obstacle::Obstacle,
     request::Waiting,
     watcher::{Watcher, WatcherState},
 };
 use crate::state::lab::{Lab, experiment::Shortcut};
 use account::{
     decisions::command::Grounds,
+    request::obstacle::Obstacle,
     steps::{
         Step, StepKind,
         rounds::{Reason, Vote},

@@ -152,6 +152,19 @@ impl From<View> for Level {
 }
 
 impl Level {
+    /// Returns what a click on a card opens.
+    pub fn of_card(card_id: CardId) -> Level {
+        match card_id {
+            CardId::Requests => Level::Part(Part::Raft),
+            CardId::Log => Level::Rows,
+            CardId::Leases => Level::Part(Part::Leases),
+            CardId::Wal => Level::Part(Part::Wal),
+            CardId::Watchers => Level::Part(Part::Watchers),
+            CardId::Keys => Level::Part(Part::KeyIndex),
+            CardId::Batch | CardId::Database => Level::Part(Part::Database),
+        }
+    }
+
     /// Returns how closely this level looks at the cluster, if it's inside that member.
     pub fn zoom(self, member: Option<MachineId>) -> Zoom {
         match (member, self.part()) {
@@ -301,21 +314,6 @@ mod tests {
             let head = "---\ntitle: Views\nminutes: 1\ncluster: 3\n---";
             let text = format!("{head}\n\n## A step\n\nSome words.\n\nshow: {name}\n");
             assert_eq!(read("views", &text).err(), None, "{name}");
-        }
-    }
-}
-
-impl Level {
-    /// Returns what a click on a card opens.
-    pub fn of_card(card_id: CardId) -> Level {
-        match card_id {
-            CardId::Requests => Level::Part(Part::Raft),
-            CardId::Log => Level::Rows,
-            CardId::Leases => Level::Part(Part::Leases),
-            CardId::Wal => Level::Part(Part::Wal),
-            CardId::Watchers => Level::Part(Part::Watchers),
-            CardId::Keys => Level::Part(Part::KeyIndex),
-            CardId::Batch | CardId::Database => Level::Part(Part::Database),
         }
     }
 }

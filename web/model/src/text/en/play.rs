@@ -57,7 +57,7 @@ words! {
             Entry => "An entry is one step in the log that the members agree on.",
             Record => "A WAL record is an entry’s copy on disk.",
             Revision => "A revision numbers one change of the whole store.",
-            Change => "The key index notes each change of a key: a dot for a put, a cross for a delete.",
+            Change => "The key index notes each change of a key: its revision for a put, a cross for a delete.",
             Generation => "A generation is a key’s life from its first put to its delete.",
             Value => "This is the key’s newest value at this member.",
             Row => "A row holds one change of a key, filed by its revision.",

@@ -8,13 +8,12 @@ use crate::present::headline::{
     change::{Bearing, Change, ChangeKind, Detail},
     effect::{Effect, Mismatch, WriteStatus},
     failure::{Failure, unwrapped},
-    obstacle::Obstacle,
     offline::Offline,
     queue::{Blocker, Queued},
     request::{Asked, Program, Waiting},
     watcher::{Watcher, WatcherState},
 };
-use account::{decisions::command::Grounds, steps::rounds::Reason};
+use account::{decisions::command::Grounds, request::obstacle::Obstacle, steps::rounds::Reason};
 use engine::{
     base::MachineId,
     etcd::server::RpcError,
@@ -371,7 +370,7 @@ impl Speaker<'_> {
     }
 
     fn answer(&self, answer: &Answer) -> Sentences {
-        let text = &self.words.outcome;
+        let (text, pictures) = (&self.words.outcome, self.words.pictures());
         match *answer {
             Answer::Put { ref key, revision, change, lease, has_left_lease, ref on_disk } => {
                 let key = &quotable(key, usize::MAX);
@@ -397,9 +396,7 @@ impl Speaker<'_> {
                     (_, Some(_)) if matches!(self.claim.headline, Headline::Leads { .. }) => {
                         text.on_enough_disks.into()
                     }
-                    (_, Some((_, members))) => {
-                        text.on_disks(&names(self.words.pictures(), members))
-                    }
+                    (_, Some((_, members))) => text.on_disks(&names(pictures, members)),
                     (_, None) => String::new(),
                 };
                 say(

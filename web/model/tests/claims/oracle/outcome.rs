@@ -3,6 +3,7 @@
 use super::{PATIENCE, Verdict, contains, has_decided, leads, server, traces};
 use account::{
     decisions::command::Grounds,
+    request::obstacle::Obstacle,
     steps::rounds::{Declined, Reason, Vote},
     survey::servers,
 };
@@ -25,7 +26,6 @@ use model::present::headline::{
     campaign::Campaign,
     change::{Change, ChangeKind},
     failure::Failure,
-    obstacle::Obstacle,
     offline::Offline,
     queue::Queued,
     request::{Asked, Program, ProgramState, Waiting},

@@ -1,9 +1,9 @@
 //! The member's circle at the edge of its memory, and you, where the page has no card for you.
 
 use super::Drawing;
-use account::answer::Answer;
+use account::{answer::Answer, request::Request};
 use figures::{
-    read::{request::Request, staging::CardId},
+    read::staging::CardId,
     scene::{
         Beat, Element, ElementKind, Em, Hue, Inner, Point, Rect, Scene, Shape, Style, Text, Tone,
     },

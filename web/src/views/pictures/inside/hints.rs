@@ -1,10 +1,11 @@
 //! What the layout of a member's cards depends on.
 
+use account::request::Request;
 use engine::lab::script::TERMINAL;
 use figures::{
     layouts::{FormFactor, LayoutHints},
     options::Half,
-    read::{request::Request, staging::CardId},
+    read::staging::CardId,
     scene::{Em, Point, Rect, TYPE_SIZE, Text, Theme},
 };
 use model::text::Words;

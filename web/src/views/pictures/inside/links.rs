@@ -7,7 +7,10 @@ use engine::{
     lab::{insight::story::Kind, script::TERMINAL},
 };
 use figures::{
-    read::staging::{CardId, Link, staging},
+    read::{
+        entry::label::Label,
+        staging::{CardId, Link, staging},
+    },
     scene::{
         Anchor, Beat, Element, ElementKind, Hue, Inner, Point, Rect, Scene, Shape, Style, Text,
         Tone,
@@ -130,7 +133,8 @@ impl Drawing<'_> {
                 Link::Lease,
                 has_entry
                     && log.applied >= request.index
-                    && ["lease", "revoke"].contains(&request.label.top.as_str())
+                    && ["lease", "revoke"]
+                        .contains(&Label::of_request(&request.asked).top.as_str())
                     && request.key.is_none(),
             ),
             (Link::Read, is_here && request.read.is_some()),

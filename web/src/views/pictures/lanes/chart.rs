@@ -1,16 +1,14 @@
 //! What every diagram of lanes is made of: lines with names, bars on them, and labels that keep out
 //! of each other's way.
 
-use engine::{
-    lab::script::TERMINAL,
-    sim::{ClientId, Peer},
-};
+use engine::sim::ClientId;
 use figures::{
+    read::entry::short_names::ShortNames,
     scene::{
         Anchor, Element, ElementKind, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Text,
         Theme,
     },
-    widgets::whole_or_cut,
+    widgets::{ClientFigure, Painter},
 };
 use model::text::Words;
 
@@ -117,27 +115,17 @@ impl Chart {
         self.taken = vec![self.names];
     }
 
-    /// Names a client's lane, with the `name` that a lesson gives it if there's one.
-    pub fn client(&mut self, lane: usize, client: ClientId, name: Option<&str>, y: i32) {
-        let style = if client == TERMINAL { Style::Solid } else { Style::Outlined };
-        let peer = Peer::Client(client).to_string();
-        let name = match name {
-            Some(name) => {
-                let width = self.names.width() - self.theme.gap;
-                self.theme.heading().fit(whole_or_cut(name).map(Text::bold), width)
-            }
-            None if client == TERMINAL => Text::words(self.words.lanes.you),
-            None => Text::literal(&peer),
-        };
-        let rect = Rect::between(self.names.left, self.names.right, y, self.theme.axis_height());
-        let tag = self.theme.heading().tile(
-            id(Layer::Elements, "client", lane),
-            &[name.bold()],
-            style,
-            rect,
+    /// Draws a client at the start of its lane, above its name.
+    pub fn client(&mut self, client: ClientId, names: &ShortNames, y: i32) {
+        let painter = Painter { theme: self.theme, words: self.words.pictures(), names };
+        let figure = Rect::square(Point { x: self.names.center_x(), y }, self.theme.chip_height);
+        let name = figure.below(self.theme.line_height).with_x_of(self.names);
+        ClientFigure { id: client, is_paused: false }.draw(
+            &painter,
+            &mut self.scene,
+            figure,
+            Some(name),
         );
-        self.scene
-            .add(tag.shape(Shape::Box(self.theme.padding)).classes("lane-name").aliases([peer]));
     }
 
     /// Returns an upright line through all lanes.

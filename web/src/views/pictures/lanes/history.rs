@@ -6,9 +6,12 @@ use engine::{
     lab::script::TERMINAL,
     sim::history::{Value, brief},
 };
-use figures::scene::{
-    Anchor, Control, CubicBezier, Element, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style,
-    Text, Theme, Tone,
+use figures::{
+    read::entry::short_names::ShortNames,
+    scene::{
+        Anchor, Control, CubicBezier, Element, Em, Hue, Id, Layer, Point, Rect, Scene, Shape,
+        Style, Text, Theme, Tone,
+    },
 };
 use model::{present::tools::history::HistoryView, text::Words};
 
@@ -46,7 +49,7 @@ pub fn scene(words: Words, theme: Theme, view: &HistoryView, (width, height): (i
     for (lane, track) in tracks.iter().enumerate() {
         let client = view.rows[track[0]].client;
         chart.lane(lane, lane_y(lane));
-        chart.client(lane, client, None, lane_y(lane));
+        chart.client(client, &ShortNames::of_keys([]), lane_y(lane));
         for &nth in track {
             let (rect, name) = operation(&mut chart, view, nth, lane_y(lane));
             places[nth] = rect;

@@ -148,9 +148,7 @@ impl LanesBuilder<'_> {
             self.chart.lane(nth, y);
             let circle = Rect::square(Point { x: self.chart.names.center_x(), y }, diameter);
             match *peer {
-                Peer::Client(client) => {
-                    self.chart.client(nth, client, self.view.names.client(client), y)
-                }
+                Peer::Client(client) => self.chart.client(client, &self.view.names, y),
                 Peer::Member(id) if let Some(member) = frame.member(id) => {
                     let name = format!("{id}, {}", state_word(self.words.pictures(), member));
                     let mut circle =

@@ -1,13 +1,15 @@
 //! The client with its answer, and the request's tile on its way through the modules.
 
 use super::{Drawing, layout::TILE_SIDE};
-use account::{answer::Answer, survey::servers};
+use account::{answer::Answer, request::Request, survey::servers};
 use engine::lab::script::TERMINAL;
 use figures::{
     read::{
-        entry::short_names::{Drawn, ShortNames, WrittenAt},
+        entry::{
+            label::Label,
+            short_names::{Drawn, ShortNames, WrittenAt},
+        },
         log::Entry,
-        request::Request,
     },
     scene::{
         Anchor, CubicBezier, Element, ElementKind, Hue, Layer, Origin, Rect, Scene, Shape, Style,
@@ -22,7 +24,11 @@ pub(super) fn short_names(request: Option<&Request>) -> ShortNames {
     if let Some(request) = request
         && let Some(key) = &request.key
     {
-        drawn.add(key, request.label.value.as_ref().or(request.found_value()), WrittenAt::Unknown);
+        drawn.add(
+            key,
+            Label::of_request(&request.asked).value.as_ref().or(request.found_value()),
+            WrittenAt::Unknown,
+        );
     }
     ShortNames::new(&drawn)
 }
@@ -94,7 +100,8 @@ impl Drawing<'_> {
 
     /// Returns the request as a blue tile, or as its entry once this member's log has that.
     fn tile(&self, request: &Request, nth: usize) -> Element {
-        let (painter, theme, label) = (&self.painter, &self.layout.theme, &request.label);
+        let (painter, theme, label) =
+            (&self.painter, &self.layout.theme, &Label::of_request(&request.asked));
         let (id, side) = (self.id(Layer::Badges, "request", nth), theme.px(TILE_SIDE));
         let most = self.layout.card(Module::Raft).width() / 2;
         let word = painter.label_word(label, most - theme.gap);

@@ -10,14 +10,13 @@ use super::{
     hints::{FOLD_WIDTH, INTERNAL_WIDTH},
     layout::{CardFrames, Detail, Heights},
 };
-use account::cluster::tally::Topic;
+use account::{
+    cluster::tally::Topic,
+    request::{Progress, Request, Trip},
+};
 use figures::{
     options::Half,
-    read::{
-        Blank,
-        request::{Progress, Request, Trip},
-        staging::CardId,
-    },
+    read::{Blank, staging::CardId},
     scene::{
         Anchor, Axis, Beat, CubicBezier, Element, Flight, MotionPath, Origin, Point, Rect, Ring,
         Scale, Scene, Theme,

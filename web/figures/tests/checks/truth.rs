@@ -1,19 +1,24 @@
 //! Compares a scene with the engine, which is asked in other ways than the rows ask it.
 
-use super::Viewer;
-use crate::support::random_run::{at_moments_of_run, runs};
-use account::cluster::tally::{Tally, Topic};
+use account::{
+    cluster::tally::{Tally, Topic},
+    request::Request,
+};
 use engine::{
-    base::{Index, MachineId, Rng},
-    etcd::{mvcc::Revision, raft::Role, server::EtcdServer},
+    base::{Bytes, Index, MachineId},
+    etcd::{
+        mvcc::{Revision, watcher::WatcherId},
+        raft::Role,
+        server::EtcdServer,
+    },
     lab::insight::member_log::MemberLog,
     sim::{Action, Event, Machine, Peer, timeline::Timeline},
 };
 use figures::{
-    read::{Rows, log::Agreement, request::Request},
-    scene::{Axis, Element, ElementKind, Inner, Scene, Shape, Style},
+    read::{Rows, log::Agreement},
+    scene::{Axis, Element, ElementKind, HandleId, Inner, Ring, Scene, Shape, StorePart, Style},
 };
-use std::{collections::BTreeSet, mem::discriminant};
+use std::collections::BTreeSet;
 
 /// Returns a sentence for each element that the engine contradicts, and for each entry that is missing.
 pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
@@ -23,7 +28,7 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
         let machine = element.id.member.and_then(|id| world.machine(id));
         let is_true = match (&element.id.kind, machine) {
             (ElementKind::Lost { from, to }, _) => was_lost(timeline, *from, *to),
-            (ElementKind::Message(id), _) => {
+            (ElementKind::Ring(Ring::Packet(id)), _) => {
                 world.packets().chain(world.held()).any(|it| it.id == *id)
             }
             (_, Some(machine)) if element.flight().is_none() => {
@@ -39,12 +44,21 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
         let Some(server) = world.machine(id).and_then(|machine| machine.server.as_ref()) else {
             continue;
         };
-        let has_log = scene.find(&ElementKind::Applied.of(id)).is_some();
-        let own = rows.indexes.iter().filter(|column| has_log && !column.is_fold());
+        // where an index has its number, each member that has the entry shows it
+        let is_numbered =
+            |index: i64| scene.find(&ElementKind::Number(Axis::Index, index).shared()).is_some();
+        let is_drawn = rows.inside.as_ref().is_none_or(|it| it.member == id);
+        let own = rows
+            .indexes
+            .iter()
+            .filter(|column| is_drawn && is_numbered(column.to) && !column.is_fold());
         let own = own.filter(|it| it.to as Index >= server.raft().raft.raft_log.first_index());
         for entry in own.filter_map(|it| server.raft().raft.raft_log.entry(it.to as Index).ok()) {
             let entry = ElementKind::Entry { index: entry.index, term: entry.term }.of(id);
             lies.extend(scene.find(&entry).is_none().then(|| format!("{entry} is missing")));
+        }
+        if !rows.omitted.revisions {
+            lies.extend(hidden_tombstones(scene, id, server));
         }
         if row.store.as_ref().map(|store| store.revision) != Ok(server.store().revision()) {
             lies.push(format!("{id} has another revision"));
@@ -88,14 +102,16 @@ fn is_true_of_log(element: &Element, machine: &Machine) -> bool {
     {
         return false;
     }
-    // no fold crosses a line, so its style holds for each of its entries
-    numbers.into_iter().all(|index| match element.style {
-        Style::Hollow => index < log.first(),
-        _ if log.entry(index).is_none() => false,
-        Style::Dotted => index > on_disk,
-        Style::Dashed => index > log.committed() && index <= on_disk,
-        _ => index <= log.committed() && index <= on_disk,
-    })
+    // a fold is only dashed or pale if that holds for all its entries
+    let (first, last) = numbers.into_inner();
+    let is_pale = element.classes.contains("unsaved");
+    match element.style {
+        Style::Hollow => first < log.first(),
+        _ if log.entry(last).is_none() => false,
+        _ if is_pale != (first > on_disk) => false,
+        Style::Dashed => first > log.committed() || is_pale,
+        _ => first <= log.committed(),
+    }
 }
 
 fn is_true_of_store(element: &Element, server: &EtcdServer) -> bool {
@@ -110,10 +126,21 @@ fn is_true_of_store(element: &Element, server: &EtcdServer) -> bool {
             takes.axis == Axis::Revision
                 && is_compacted(takes.numbers.start()) == is_compacted(takes.numbers.end())
         }),
-        ElementKind::Generation { key, created } => store
-            .key_index(key)
-            .is_some_and(|index| index.generations().any(|it| it.created().main == *created)),
-        ElementKind::Inner(inner) => is_true_inside(inner, element.style, server),
+        ElementKind::Generation { key, created } => {
+            let mut all = store.key_index(key).into_iter().flat_map(|index| index.generations());
+            let is_pointed = matches!(element.shape, Shape::Capsule { is_end_open: true, .. });
+            all.any(|it| it.created().main == *created && it.tombstone.is_none() == is_pointed)
+        }
+        &(ElementKind::Store(StorePart::Watcher(id)) | ElementKind::Inner(Inner::Watcher(id))) => {
+            is_true_watcher(element, id, server)
+        }
+        ElementKind::Grip(HandleId::Clock(id, key)) => {
+            let row = store.key_index(key).and_then(|index| store.row(index.modified()));
+            let is_timed = element.style != Style::Band;
+            row.is_some_and(|row| row.kv.lease == *id)
+                && server.lessor().lookup(*id).is_some_and(|it| is_timed || it.expiry.is_none())
+        }
+        ElementKind::Inner(inner) => is_true_inside(inner, element, server),
         ElementKind::Value(key) => {
             store.key_index(key).is_some_and(|index| index.is_live()) != element.aliases.is_empty()
         }
@@ -121,11 +148,59 @@ fn is_true_of_store(element: &Element, server: &EtcdServer) -> bool {
     }
 }
 
-fn is_true_inside(inner: &Inner, style: Style, server: &EtcdServer) -> bool {
-    let store = server.store();
-    let watchers = server.watches().watchable();
-    let is_pending = style == Style::Dashed;
-    let is_in_memory = style == Style::Dotted;
+/// Returns a sentence for each tombstone of a drawn key that has no cross, neither its own nor one in a fold.
+fn hidden_tombstones(scene: &Scene, member: MachineId, server: &EtcdServer) -> Vec<String> {
+    let own = || scene.elements.iter().filter(|it| it.id.member == Some(member));
+    let has_cross = |key: &Bytes, at: i64| {
+        own().any(|it| match &it.id.kind {
+            ElementKind::Change { key: own, revision } => {
+                (own, *revision) == (key, at) && it.shape == Shape::Cross
+            }
+            ElementKind::Changes { key: own, .. } => {
+                own == key
+                    && it.takes.as_ref().is_some_and(|takes| takes.numbers.contains(&at))
+                    && it.texts().any(|text| text == "del")
+            }
+            _ => false,
+        })
+    };
+
+    let keys = own().filter_map(|it| {
+        if let ElementKind::Generation { key, .. } = &it.id.kind { Some(key) } else { None }
+    });
+    let mut hidden = Vec::new();
+    for key in BTreeSet::from_iter(keys) {
+        let ends = server
+            .store()
+            .key_index(key)
+            .into_iter()
+            .flat_map(|index| index.generations())
+            .flat_map(|it| it.tombstone);
+        hidden.extend(
+            ends.filter(|end| !has_cross(key, end.main))
+                .map(|end| format!("{member} hides the tombstone of {key:?} at {}", end.main)),
+        );
+    }
+    hidden
+}
+
+fn is_true_watcher(element: &Element, id: WatcherId, server: &EtcdServer) -> bool {
+    let all = server.watches().watchable();
+    let Some(watcher) = all.watcher(id) else { return false };
+    let (group, next) = if all.synced().contains(id) {
+        ("synced", watcher.min_revision.max(server.store().revision() + 1))
+    } else if all.victims().contains_key(&id) {
+        ("victim", watcher.min_revision)
+    } else {
+        ("unsynced", watcher.min_revision)
+    };
+    let mut said = element.aliases.iter().filter_map(|it| it.strip_prefix("next "));
+    element.classes.split(' ').any(|it| it == group) && said.all(|it| it == next.to_string())
+}
+
+fn is_true_inside(inner: &Inner, element: &Element, server: &EtcdServer) -> bool {
+    let (store, style) = (server.store(), element.style);
+    let is_in_memory = element.classes.contains("unsaved");
     match inner {
         Inner::Record { index, term } => {
             server.raft().raft.raft_log.term_or_zero(*index) == *term
@@ -137,16 +212,10 @@ fn is_true_inside(inner: &Inner, style: Style, server: &EtcdServer) -> bool {
                 && store.row(Revision { main: *main, sub: 0 }).is_none()
         }
         Inner::Row(main) | Inner::Rows { from: main } => {
-            *main <= store.revision() && is_pending == (*main > server.revision_in_file())
+            *main <= store.revision() && is_in_memory == (*main > server.revision_in_file())
         }
-        Inner::Segment(seq) if style == Style::Soft => {
+        Inner::Segment(seq) if style == Style::Idle => {
             server.wal().segments().iter().any(|it| it.seq == *seq && !it.locked)
-        }
-        // the followed watcher is solid in any group, and the test of its lanes checks that group
-        Inner::Watcher(id) if style == Style::Solid => watchers.watcher(*id).is_some(),
-        Inner::Watcher(id) => {
-            watchers.synced().contains(*id) == (style == Style::Outlined)
-                && watchers.victims().contains_key(id) == (style == Style::Bold)
         }
         Inner::Lease(id) => server.lessor().lookup(*id).is_some(),
         Inner::Tie(key) => {
@@ -207,7 +276,7 @@ fn is_true_tally(
 }
 
 /// Compares all logs entry by entry.
-fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
+pub fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
     let world = timeline.world();
     let is_member = |machine: &&Machine| {
         let mut servers = world.machines().filter_map(|it| it.server.as_ref());
@@ -237,23 +306,4 @@ fn is_true_agreement(timeline: &Timeline, agreement: Agreement) -> bool {
         }
         Agreement::Equal | Agreement::KnownEqual => is_level,
     }
-}
-
-#[test]
-fn the_sentence_above_the_rows_is_true_in_random_runs_with_faults() {
-    let mut kinds = Vec::new();
-    for number in 0..runs() {
-        let mut rng = Rng::stream(number, "agreement", 0);
-        at_moments_of_run(number, |lab| {
-            if rng.chance(200) {
-                let (Rows { agreement, .. }, _) = Viewer::default().look(lab);
-                assert!(
-                    is_true_agreement(lab.timeline(), agreement),
-                    "run {number}: {agreement:?}"
-                );
-                kinds.extend(Some(discriminant(&agreement)).filter(|kind| !kinds.contains(kind)));
-            }
-        });
-    }
-    assert!(kinds.len() >= 4, "only {} kinds of sentences", kinds.len());
 }

@@ -1,6 +1,6 @@
 //! What keeps a request from its answer. Messages and disks that only take their usual time don't count.
 
-use account::survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority};
+use crate::survey::{has_slow_disk, is_majority, is_open, reaches, reaches_majority};
 use engine::{
     base::{Index, MachineId},
     etcd::server::{EtcdServer, Request},
@@ -103,7 +103,7 @@ fn needs(world: &World, request: &Request) -> Needs {
 }
 
 /// Returns what an open request is waiting for. Until it's sent, it may go to any of `endpoints`.
-pub(super) fn of_open(
+pub fn of_open(
     world: &World,
     client: ClientId,
     open: &Outstanding,
@@ -142,7 +142,7 @@ fn passing(world: &World, fact: &Fact) -> Option<Obstacle> {
 }
 
 /// Returns what stops a request that has no connection to any of its endpoints yet.
-pub(super) fn of_unsent(
+pub fn of_unsent(
     world: &World,
     client: ClientId,
     request: &Request,
@@ -164,7 +164,7 @@ pub(super) fn of_unsent(
 }
 
 /// Returns what would stop such a request now, at every one of these members.
-pub(super) fn in_the_way(
+pub fn in_the_way(
     world: &World,
     client: ClientId,
     request: &Request,
@@ -204,7 +204,7 @@ fn towards_majority(world: &World, machine: &Machine, needs: Needs) -> Option<Ob
     }
     let (member, server) = (machine.id, machine.server.as_ref()?);
     let known = server.leader().and_then(|id| world.machine(world.machine_of(id)?));
-    let Some(leading) = known.or_else(|| account::survey::leader(world)) else {
+    let Some(leading) = known.or_else(|| crate::survey::leader(world)) else {
         return Some(Obstacle::NoLeader(member));
     };
 

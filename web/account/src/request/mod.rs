@@ -1,10 +1,9 @@
-//! The one request that is followed: where it is, who has confirmed it, and how it ended.
+//! What has become of a request: where it is, who has confirmed it, what it waits for, and how it ended.
 
-use super::{
-    entry::label::Label, network::Lost, script::Script, staging::Facet, store::KEYS, turn::Reveal,
-};
-use account::{
-    answer::{Answer, ReadResult, Success, has_no_verdict, is_outdated},
+pub mod obstacle;
+
+use crate::{
+    answer::{Answer, ReadResult, has_no_verdict, is_outdated},
     cluster::tally::{Tally, Topic},
     survey::{
         foremost_peer, has_one_history, has_story, key_of, recent_acts, revision_of, servers,
@@ -20,7 +19,6 @@ use engine::{
         insight::{
             fate::Fate,
             path::{Followed, Path, PathStep, StepKind, begun_at, follow},
-            story::Kind,
         },
         script::TERMINAL,
     },
@@ -39,7 +37,7 @@ pub struct Request {
     pub number: RequestId,
     /// The member that it was last sent to.
     pub member: MachineId,
-    pub label: Label,
+    pub asked: server::Request,
     pub key: Option<Bytes>,
     pub is_serializable: bool,
     /// The past revision that a read asks for.
@@ -102,6 +100,16 @@ pub enum Wait {
     Other,
 }
 
+/// A message that didn't arrive.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Lost {
+    pub from: MachineId,
+    pub to: MachineId,
+    /// It reached the machine, but no process took it.
+    pub is_lost_at_receiver: bool,
+    pub is_followed: bool,
+}
+
 /// The read index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Flag {
@@ -112,6 +120,11 @@ pub struct Flag {
 }
 
 impl Request {
+    /// Returns the request that began at a moment, if it has a path.
+    pub fn begun_at(timeline: &Timeline, moment: MomentId) -> Option<Request> {
+        Request::read(timeline, &follow(timeline, begun_at(timeline, moment)?))
+    }
+
     /// Returns the request that began at a moment. Without one, it's the newest, and yours comes first for as long as it lasts.
     pub fn followed(timeline: &Timeline, began: Option<MomentId>) -> Option<Request> {
         let path_at = |moment| Some(follow(timeline, begun_at(timeline, moment)?));
@@ -140,7 +153,7 @@ impl Request {
     }
 
     /// Returns the newest request besides the followed one that is waiting at its member.
-    pub(super) fn second(timeline: &Timeline, followed: Option<&Request>) -> Option<Request> {
+    pub fn second(timeline: &Timeline, followed: Option<&Request>) -> Option<Request> {
         let is_open = |(client, number)| {
             timeline.world().client(client).is_some_and(|it| it.requests.contains_key(&number))
         };
@@ -152,47 +165,11 @@ impl Request {
                     .and_then(|it| it.event.request())
                     .is_some_and(is_open)
         })?;
-        Request::read(timeline, &follow(timeline, begun_at(timeline, act.moment)?))
-            .filter(Request::is_waiting)
-    }
-
-    /// Returns a story's request, as far as it has come at the step that is shown.
-    pub(super) fn of_story(timeline: &Timeline, script: &Script) -> Option<Request> {
-        let asked = script.focus.request.as_ref()?;
-        // a keepalive is one message of a stream, so it has no path
-        if script.kinds.contains(&Kind::Renewed) {
-            let is_renewed = script.has_passed(Kind::Renewed);
-            return script.has_passed(Kind::Arrives).then(|| Request {
-                label: Label::new("keep-alive", ""),
-                has_arrived: true,
-                progress: if is_renewed {
-                    Progress::Ended(Answer::Ok(Success::Other("OK".into())))
-                } else {
-                    Progress::Waiting(Wait::Other)
-                },
-                ..Request::new(script.began, script.member, asked)
-            });
-        }
-        let path = follow(timeline, begun_at(timeline, script.began)?);
-        let mut request = Request::read(timeline, &path)?;
-        if script.is_before_sending() {
-            request.tally = None;
-            request.flag = None;
-            request.trails.clear();
-            request.lost.clear();
-        }
-        // once the read index is back, its round of heartbeats would only distract
-        if script.has_passed(Kind::IndexKnown) || script.has_passed(Kind::Behind) {
-            request.tally = None;
-        }
-        if script.awaits_answer() {
-            request.keep_answer();
-        }
-        Some(request)
+        Request::begun_at(timeline, act.moment).filter(Request::is_waiting)
     }
 
     /// Returns only what the client knows of a request that has no path, or that has reached no member.
-    pub(super) fn of_client(timeline: &Timeline, act: &Act) -> Option<Request> {
+    pub fn of_client(timeline: &Timeline, act: &Act) -> Option<Request> {
         let asked = act.action.request().filter(|it| !matches!(it, server::Request::Watch(_)))?;
         let (client, number) = timeline.moment(act.moment)?.event.request()?;
         let own = timeline.world().client(client)?;
@@ -215,32 +192,22 @@ impl Request {
         Some(request)
     }
 
-    /// Leaves out what a moment's later turns will show.
-    pub(super) fn hold_back(&mut self, reveal: &Reveal) {
-        if matches!(&self.progress, Progress::Returning(trip, _) if trip.sent >= reveal.began) {
-            self.keep_answer();
-        }
-        if reveal.pending.contains(&Facet::Revision) && reveal.is_about(self.member) {
-            (self.written, self.read) = (None, None);
-            self.returned.clear();
-        }
-    }
-
-    fn keep_answer(&mut self) {
+    /// Takes back the answer that its member has given, for a picture that hasn't come to it.
+    pub fn keep_answer(&mut self) {
         if let Some(answer) = self.given_answer() {
             self.progress = Progress::Waiting(Wait::Step(answer.clone()));
         }
     }
 
     /// Returns a request of yours that nothing has happened to yet.
-    fn new(began: MomentId, member: MachineId, request: &server::Request) -> Request {
+    pub fn new(began: MomentId, member: MachineId, request: &server::Request) -> Request {
         let range = if let server::Request::Range(range) = request { Some(range) } else { None };
         Request {
             began,
             client: TERMINAL,
             number: RequestId::default(),
             member,
-            label: Label::of_request(request),
+            asked: request.clone(),
             key: key_of(request),
             is_serializable: range.is_some_and(|range| range.serializable),
             reads_at: range.map(|range| range.revision).filter(|revision| *revision > 0),
@@ -296,7 +263,7 @@ impl Request {
         matches!(self.progress, Progress::Ended(_))
     }
 
-    pub(super) fn had_ended_by(&self, moment: MomentId) -> bool {
+    pub fn had_ended_by(&self, moment: MomentId) -> bool {
         self.ended.is_some_and(|ended| ended <= moment)
     }
 
@@ -529,8 +496,12 @@ impl Request {
         else {
             return answer;
         };
-        self.returned =
-            range.kvs.iter().take(KEYS).map(|kv| (kv.key.clone(), kv.mod_revision)).collect();
+        self.returned = range
+            .kvs
+            .iter()
+            .take(MAX_RETURNED)
+            .map(|kv| (kv.key.clone(), kv.mod_revision))
+            .collect();
         let found = range.kvs.first();
         self.read = found.map(|kv| kv.mod_revision);
         self.key = found.map(|kv| kv.key.clone()).or(self.key.take());
@@ -566,3 +537,4 @@ fn first_endpoint(timeline: &Timeline, began: MomentId) -> Option<MachineId> {
 
 /// How many moments after an append are searched for lost copies.
 const LOOKED_AHEAD: usize = 500;
+const MAX_RETURNED: usize = 8;

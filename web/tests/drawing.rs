@@ -51,7 +51,8 @@ pub fn of_timeline(
 
 pub fn of_state(words: Words, state: &State, room: Room, has_handles: bool) -> Picture {
     let figure = present::stage::figure(state);
-    let mut options = present::stage::options(words, Theme::estimated(), state, &figure, room);
+    let mut options =
+        present::stage::options(words.pictures(), Theme::estimated(), state, &figure, room);
     options.handles.take_if(|_| !has_handles);
     let frame = frame(state.lab.timeline());
     stage::picture_with(words, state, &frame, room, &options, &mut Disks::default())

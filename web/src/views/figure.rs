@@ -65,7 +65,8 @@ impl FigurePainter {
     pub fn members(&mut self, state: &State, (width, height): (i32, i32)) -> Scene {
         let (frame, room) =
             (cluster::frame(state.lab.timeline()), Room::new(width as u32, height as u32));
-        let options = stage::options(self.words, self.theme, state, &stage::figure(state), room);
+        let options =
+            stage::options(self.words.pictures(), self.theme, state, &stage::figure(state), room);
         picture_with(
             self.words,
             state,

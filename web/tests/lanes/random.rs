@@ -5,7 +5,6 @@ use crate::support::random_run::{at_moments_of_run, runs};
 use engine::{
     base::Time,
     etcd::raft::MessageType,
-    lab::script::TERMINAL,
     sim::{Body, Event, Packet, PacketId, Peer, timeline::Timeline},
 };
 use figures::{
@@ -68,11 +67,22 @@ fn check_arrows(
     packets: &BTreeMap<PacketId, Packet>,
     context: &str,
 ) -> usize {
-    let chart = Chart::new(Words::EN, Theme::estimated(), (scene.width, scene.height));
+    let mut chart = Chart::new(Words::EN, Theme::estimated(), (scene.width, scene.height));
+    for peer in &view.lanes {
+        if let Peer::Client(client) = peer {
+            chart.make_room_for(*client, &view.names);
+        }
+    }
     let is_at = |point: Point, peer: Peer, at: Time| {
-        let name = if peer == Peer::Client(TERMINAL) { "you".into() } else { peer.to_string() };
-        let lane =
-            scene.elements.iter().find(|it| it.texts().eq([name.as_str()])).expect("its lane");
+        let name = peer.to_string();
+        let lane = scene
+            .elements
+            .iter()
+            .find(|it| {
+                it.texts().eq([name.as_str()])
+                    || it.classes == "client" && it.aliases.contains(&name)
+            })
+            .expect("its lane");
         point.x == chart.x(view.scale.share(at))
             && (point.y - lane.rect.center_y()).abs() <= chart.theme.button_height / 2
     };

@@ -290,7 +290,7 @@ impl Owner<'_> {
                 .find(ElementKind::Store(StorePart::Stem(Some(id))))
                 .map(|it| it.rect.center_x());
             let is_right =
-                |(revision, x): (i64, i32)| stem.is_none_or(|it| it.cmp(&x) == next.cmp(&revision));
+                |(revision, x): (i64, i32)| stem.is_none_or(|it| (it < x) == (next <= revision));
             assert!(self.revisions().all(is_right), "its stem is at another revision than {next}");
             flags += 1;
             seen.add(if is_synced { "synced watcher" } else { "unsynced watcher" });

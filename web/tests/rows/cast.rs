@@ -87,7 +87,7 @@ fn the_rows_can_do_without_housekeeping_stores_or_logs() {
     let without = |parts: &str| {
         draw(View::Rows, &lab, 0, figure(&format!("picture without: {parts}")), WIDTHS[0])
     };
-    let value = ElementKind::Value("pet".into()).of(N1);
+    let value = ElementKind::Generation { key: "pet".into(), created: 2 }.of(N1);
     assert!(entries(&without("store"), N1).contains(&"…"));
     assert_eq!(entries(&without("store | housekeeping"), N1), ["cat", "dog"]);
     assert!(without("store").find(&value).is_none());

@@ -21,8 +21,8 @@ use figures::{
         staging::{CardId, KINDS, is_between_members, staging},
     },
     scene::{
-        Axis, Clock, Control, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Shape,
-        Style, Tone, Transition,
+        Clock, Control, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Shape, Style,
+        Tone, Transition,
     },
 };
 use model::{
@@ -179,7 +179,7 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
                 assert_eq!(scene.height, room.1, "{name}");
                 if is_between_members(&story, done) {
                     assert!(
-                        scene.find(&ElementKind::Title(Axis::Index).shared()).is_some(),
+                        count(&scene, |it| it.id.kind == ElementKind::Divider) > 0,
                         "{name} isn't in the rows"
                     );
                     continue;
@@ -406,20 +406,21 @@ fn folds_count_all_the_rows_of_a_large_store() {
     let mut lab = lab(newest(1, 1));
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
     let (rows, scene) = inside(N1).look(&lab);
-    let folded = rows.revisions[0].to - 1;
+    let fold = rows.revisions.iter().max_by_key(|it| it.to - it.from).expect("a fold");
+    let (range, said) = (format!("{}–{}", fold.from, fold.to), texts(&scene, N1, CardId::Database));
+    let count = figures::text::measure::count(fold.to - fold.from + 1);
     assert!(
-        folded > 1990
-            && texts(&scene, N1, CardId::Database)
-                .iter()
-                .any(|it| it.ends_with(&format!("2–{}", folded + 1))
-                    || it.ends_with(&format!("+{folded}")))
+        fold.to - fold.from > 500
+            && said.iter().any(|it| it.ends_with(&range) || it.ends_with(&count)),
+        "{range}: {said:?}"
     );
     assert_eq!(faults(&scene), [""; 0]);
 
     // the check itself sees a fold that has slipped onto its neighbour, and one that has left the picture
+    let from = rows.revisions.iter().find(|it| it.is_fold()).expect("a fold").from;
     for (by, fault) in [(20, "overlaps"), (2000, "leaves")] {
         let mut slipped = scene.clone();
-        let fold = slipped.elements.iter_mut().find(|it| it.id == Inner::Rows { from: 2 }.of(N1));
+        let fold = slipped.elements.iter_mut().find(|it| it.id == Inner::Rows { from }.of(N1));
         fold.expect("a fold").rect.right += by;
         assert!(faults(&slipped).iter().any(|found| found.contains(fault)));
     }

@@ -28,13 +28,13 @@
 //! - `state/lab/clock/plan.rs` chooses the steps to slow down for, and `state/lab/clock/pace.rs`
 //!   sets the clock's speed.
 //! - One moment can contain a majority, a commit and a new value. The clock then pauses for each
-//!   `Turn`, and `present/pictures/rows/turn.rs` draws what's still to come as it was before the
+//!   `Turn`, and `web/figures/src/read/turn.rs` draws what's still to come as it was before the
 //!   moment. A restart's steps share one moment in the same way.
 //! - Followers that do the same thing share one pause, a `Hold` (`hold.rs`). A message is drawn to
 //!   travel before or after it, up to 12 ms off its true time, so that it doesn't stop midway.
 //! - In an election, the steps follow one candidate until it wins or loses, or until a rival gets
 //!   to the real vote. A rival's steps get no time of their own, so only the picture shows them.
-//! - `present/pictures/rows/outlook.rs` reads all steps of an action, so that its picture is laid
+//! - `web/figures/src/read/outlook.rs` reads all steps of an action, so that its picture is laid
 //!   out only once.
 //!
 //! # The forecast

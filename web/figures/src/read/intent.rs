@@ -3,7 +3,7 @@
 //!
 //! # Adding words to a message of the ring
 //!
-//! Add its `Intent` here, its words to `text/en/pictures/ring.rs`, and its check to
+//! Add its `Intent` here, its words to `web/figures/src/text/en/ring.rs`, and its check to
 //! `web/tests/ring/random.rs`.
 
 use super::{

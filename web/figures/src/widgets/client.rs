@@ -80,7 +80,7 @@ impl ClientFigure {
     pub fn in_line(self, painter: &Painter, states: Vec<Text>, line: Rect) -> Element {
         let theme = &painter.theme;
         let name = self.person(painter, line.height() - theme.stroke)
-            + self.name(painter, line.width() / 2);
+            + self.name(painter, line.width() - line.height() - 2 * theme.gap);
         let text = theme.fit(
             states.into_iter().map(|state| name.clone() + state).chain([name.clone()]),
             line.width() - theme.gap,

@@ -1,14 +1,11 @@
 //! Turns the page's state into the values that a picture is drawn from.
 
 use super::compaction::Preview;
-use crate::{
-    state::{
-        State,
-        lesson::session::{LessonSession, Phase},
-        mode::Narrator,
-        ui::{Room, level::Level, options::Options as UiOptions},
-    },
-    text::Words,
+use crate::state::{
+    State,
+    lesson::session::{LessonSession, Phase},
+    mode::Narrator,
+    ui::{Room, level::Level, options::Options as UiOptions},
 };
 use account::{Account, cluster::frame::Frame, survey::recent_acts};
 use engine::lab::{
@@ -19,6 +16,7 @@ use figures::{
     omitted::{Diagram, Omitted},
     options::{Choice, HandleOptions, HandleVisibility, Opened, Options, Section, Selection},
     scene::{Point, Theme},
+    text::Words,
 };
 
 /// On a slide, a figure's type grows up to this size.
@@ -74,6 +72,11 @@ pub fn figure_of_step(session: &LessonSession, is_result: bool) -> Figure {
 pub fn omitted(state: &State) -> Omitted {
     let first_term = state.guide.director().and_then(|it| it.lesson.first_colored_term);
     Omitted::new(&figure(state), first_term)
+}
+
+/// Returns the keys that the stage is about, if a lesson lists them.
+pub fn keys(state: &State) -> Option<&[String]> {
+    state.guide.director().filter(|_| !state.ui.is_chosen)?.figure().cast.keys.as_deref()
 }
 
 /// Returns the member whose inside is shown, with the story that plays there.
@@ -156,7 +159,7 @@ pub fn options<'a>(
         } else {
             theme.type_size
         },
-        ..Options::new(words.pictures(), theme)
+        ..Options::new(words, theme)
     }
 }
 

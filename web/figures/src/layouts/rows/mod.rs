@@ -227,7 +227,19 @@ impl Drawing<'_> {
             (Axis::Revision, revisions, words.ring.store, by_revision, key),
         ] {
             let Some(scale) = scale else { continue };
-            let frame = scale.span(self.sizes.titles).shrink_x(theme.stroke);
+            let mut frame = scale.span(self.sizes.titles).shrink_x(theme.stroke);
+            if axis == Axis::Revision {
+                let whole = self.sizes.titles.with_x_of(self.sizes.store);
+                frame.right = whole.right;
+                if let Some(count) = self.other_keys(whole) {
+                    frame.right = count.rect.left - theme.padding;
+                    frame.left = frame
+                        .left
+                        .min(frame.right - theme.width(&Text::words(name).bold()))
+                        .max(whole.left);
+                    scene.add(count);
+                }
+            }
             let name = Text::words(name).bold();
             let keyed = name.clone() + key.map(|it| Text::note("·") + it).unwrap_or_default();
             let title = theme.fit([keyed.clone() + Text::note(detail), keyed, name], frame.width());

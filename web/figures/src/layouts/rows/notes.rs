@@ -71,17 +71,11 @@ impl Drawing<'_> {
                 self.place(notes, frames, answer);
             }
         }
-        self.other_keys(notes);
 
         if let Some(sign) =
             self.painter.sign(&self.rows.narration).filter(|_| !self.rows.omitted.details)
         {
-            let corner = Rect {
-                left: 0,
-                right: self.sizes.log.left,
-                ..self.sizes.titles.union(self.sizes.axes)
-            };
-            let places = notes.space.along(corner, sign.rect, 0);
+            let places = notes.space.along(self.corner(), sign.rect, 0);
             notes.space.place(notes.scene, sign, places);
         }
     }
@@ -120,6 +114,15 @@ impl Drawing<'_> {
         let top = (frames.entries.bottom + theme.stroke).max(frames.whole.bottom - height);
         let right = if height < room { store.right } else { log.left };
         [on_card, Rect { left: log.left, right, top, bottom: top + height }]
+    }
+
+    /// Returns the room before the headings.
+    fn corner(&self) -> Rect {
+        Rect {
+            left: 0,
+            right: self.sizes.log.left - self.theme.gap,
+            ..self.sizes.titles.union(self.sizes.axes)
+        }
     }
 
     /// Returns what the store leaves of a card.
@@ -283,6 +286,7 @@ impl Drawing<'_> {
             Rect { right: self.sizes.log.right.min(below.right), ..below },
             self.end_of_card(notes, frames).with_height(height),
             on_card.with_height(height.min(on_card.height())),
+            self.corner(),
         ];
         for line in lines.into_iter().filter(|it| it.width() >= self.theme.px(MIN_TALLY_WIDTH)) {
             let size = painter.tally(&mut Scene::default(), boxed, line, Anchor::Start);
@@ -427,33 +431,6 @@ impl Drawing<'_> {
                 frames,
                 self.chip(ElementKind::MoreWatchers.of(frames.member), text, Hue::Grey),
             );
-        }
-    }
-
-    /// Counts the keys that have no line, once for all members. A lesson that lists its keys needs no count.
-    fn other_keys(&self, notes: &mut Notes) {
-        if self.rows.omitted.store || self.source.figure.cast.keys.is_some() {
-            return;
-        }
-        let lines = KeyLines::new(&self.sizes, self.rows);
-        for (row, frames) in self.placed_rows() {
-            let Ok(store) = &row.store else { continue };
-            let count = store
-                .count
-                .saturating_sub(lines.of(row).iter().filter(|it| it.modified > 0).count());
-            let text = Text::note(self.painter.words.rows.other_keys(count));
-            let note = self.chip(ElementKind::MoreKeys.of(frames.member), text, Hue::Grey);
-            let [_, below] = self.lines(frames, note.rect.height());
-            let (width, height) = note.rect.size();
-            let corner =
-                self.sizes.titles.with_x_of(self.sizes.store).align(width, height, Anchor::End);
-            let places = self
-                .places(notes, &[below.with_x_of(self.sizes.store)], note.rect)
-                .into_iter()
-                .chain([corner]);
-            if count > 0 && notes.space.place(notes.scene, note, places).is_some() {
-                return;
-            }
         }
     }
 }

@@ -109,6 +109,21 @@ fn old(painter: &Painter) -> Text {
 }
 
 impl Drawing<'_> {
+    /// Counts the keys that have no line at the end of a heading, once for all members. A lesson that lists its keys needs no count.
+    pub(super) fn other_keys(&self, heading: Rect) -> Option<Element> {
+        let lines = KeyLines::new(&self.sizes, self.rows);
+        let count = |row: &Row| {
+            let drawn = lines.of(row).iter().filter(|it| it.modified > 0).count();
+            Some((row.store.as_ref().ok()?.count.saturating_sub(drawn), row.member.id))
+        };
+        let (count, member) = self.rows.rows.iter().filter_map(count).max()?;
+        let text = self
+            .theme
+            .fit([Text::note(self.painter.words.rows.other_keys(count))], heading.width());
+        let label = self.theme.label(ElementKind::MoreKeys.of(member), &text, heading, Anchor::End);
+        (count > 0 && self.source.figure.cast.keys.is_none()).then_some(label)
+    }
+
     pub(super) fn store(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
         let (rows, member, scale) = (self.rows, frames.member, self.revisions);
         let lines = KeyLines::new(&self.sizes, rows);

@@ -261,7 +261,10 @@ impl Drawing<'_> {
     fn name_below(&mut self, scene: &mut Scene, id: Id, text: &Text, frame: Rect) {
         let label = self.painter.theme.label(id, text, frame, Anchor::Middle).beat(Beat::Store);
         let place = label.rect.clamp_x(self.frames.footer);
-        let lower = place.translate(Point { x: 0, y: place.height() });
+        let lower = place.translate(Point {
+            x: 0,
+            y: self.frames.footer.bottom - self.painter.theme.gap - place.bottom,
+        });
         self.frames.space.place(scene, label, [place, lower]);
     }
 }

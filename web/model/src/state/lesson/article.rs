@@ -13,7 +13,7 @@
 //! - **A knob** lets the reader vary a figure. It builds its cluster once, and runs each position
 //!   on a copy (`state/lesson/knob.rs`).
 //! - **A figure's height** follows from its `FigurePlan` and the width, before anything plays. The
-//!   picture leaves out what doesn't fit. `web/src/views/pictures/rows/figure/` draws the rows with
+//!   picture leaves out what doesn't fit. `web/figures/src/layouts/rows/` draws the rows with
 //!   their clients, and `Source::section_start` hides what ended in an earlier section.
 //! - **A figure only tells what it draws.** `Omitted` has what its file leaves out of the picture,
 //!   `Muted` the steps that go with that, and `present/caption.rs` the words for the rest.

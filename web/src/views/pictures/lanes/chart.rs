@@ -105,9 +105,10 @@ impl Chart {
     }
 
     /// Widens the column of the names. Call it before anything is drawn.
-    pub fn make_room_for(&mut self, name: &str) {
-        let theme = self.theme.heading();
-        let wanted = theme.width(&Text::literal(name).bold()) + theme.padding;
+    pub fn make_room_for(&mut self, client: ClientId, names: &ShortNames) {
+        let name = ClientFigure { id: client, is_paused: false }
+            .name(&self.painter(names), self.scene.width);
+        let wanted = self.theme.chip_height + self.theme.width(&name) + self.theme.margin;
         let more =
             (wanted.min(self.scene.width * MAX_NAME_PERCENT / 100) - self.names.width()).max(0);
         self.names.right += more;
@@ -115,17 +116,19 @@ impl Chart {
         self.taken = vec![self.names];
     }
 
-    /// Draws a client at the start of its lane, above its name.
-    pub fn client(&mut self, client: ClientId, names: &ShortNames, y: i32) {
-        let painter = Painter { theme: self.theme, words: self.words.pictures(), names };
-        let figure = Rect::square(Point { x: self.names.center_x(), y }, self.theme.chip_height);
-        let name = figure.below(self.theme.line_height).with_x_of(self.names);
-        ClientFigure { id: client, is_paused: false }.draw(
-            &painter,
-            &mut self.scene,
-            figure,
-            Some(name),
+    /// Draws a client at the start of its lane.
+    pub fn client(&mut self, lane: usize, client: ClientId, names: &ShortNames, y: i32) {
+        let line = Rect::between(self.names.left, self.names.right, y, self.theme.chip_height);
+        let figure = ClientFigure { id: client, is_paused: false }.in_line(
+            &self.painter(names),
+            Vec::new(),
+            line,
         );
+        self.scene.add(Element { id: id(Layer::Elements, "client", lane), ..figure });
+    }
+
+    fn painter<'a>(&self, names: &'a ShortNames) -> Painter<'a> {
+        Painter { theme: self.theme, words: self.words.pictures(), names }
     }
 
     /// Returns an upright line through all lanes.

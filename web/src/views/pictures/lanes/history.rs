@@ -35,6 +35,10 @@ pub fn scene(words: Words, theme: Theme, view: &HistoryView, (width, height): (i
         .clamp(theme.px(MIN_PITCH), theme.px(MAX_PITCH));
     let width = width.max(theme.px(MIN_OPERATION_WIDTH) * view.rows.len() as i32);
     let mut chart = Chart::new(words, theme, (width, pitch * count + theme.request_height));
+    let names = &ShortNames::of_keys([]);
+    for track in &tracks {
+        chart.make_room_for(view.rows[track[0]].client, names);
+    }
     let lane_y = |lane: usize| theme.line_height + pitch / 2 + pitch * lane as i32;
 
     let axis = theme.label(
@@ -49,7 +53,7 @@ pub fn scene(words: Words, theme: Theme, view: &HistoryView, (width, height): (i
     for (lane, track) in tracks.iter().enumerate() {
         let client = view.rows[track[0]].client;
         chart.lane(lane, lane_y(lane));
-        chart.client(client, &ShortNames::of_keys([]), lane_y(lane));
+        chart.client(lane, client, names, lane_y(lane));
         for &nth in track {
             let (rect, name) = operation(&mut chart, view, nth, lane_y(lane));
             places[nth] = rect;

@@ -62,10 +62,8 @@ pub fn scene(
     let min_height = theme.px(MIN_PITCH) * view.lanes.len() as i32 + theme.request_height;
     let mut chart = Chart::new(words, theme, (width, height.max(min_height)));
     for peer in &view.lanes {
-        if let Peer::Client(client) = peer
-            && let Some(name) = view.names.client(*client)
-        {
-            chart.make_room_for(name);
+        if let Peer::Client(client) = peer {
+            chart.make_room_for(*client, &view.names);
         }
     }
     let lane_ys = place_lanes(view, &chart);
@@ -148,7 +146,7 @@ impl LanesBuilder<'_> {
             self.chart.lane(nth, y);
             let circle = Rect::square(Point { x: self.chart.names.center_x(), y }, diameter);
             match *peer {
-                Peer::Client(client) => self.chart.client(client, &self.view.names, y),
+                Peer::Client(client) => self.chart.client(nth, client, &self.view.names, y),
                 Peer::Member(id) if let Some(member) = frame.member(id) => {
                     let name = format!("{id}, {}", state_word(self.words.pictures(), member));
                     let mut circle =

@@ -52,7 +52,7 @@ pub fn picture(
 ) -> Picture {
     // beside a second run, the ring has only half of the stage
     let room = if state.ui.level == Level::Cluster { state.ui.ring_room() } else { state.ui.stage };
-    let options = stage::options(words, theme, state, &stage::figure(state), room);
+    let options = stage::options(words.pictures(), theme, state, &stage::figure(state), room);
     picture_with(words, state, frame, room, &options, disks)
 }
 

@@ -89,8 +89,7 @@ impl CloseUp {
 pub fn focus(state: &State) -> Focus<'_> {
     let is_directed = state.mode().step.chooses_subject;
     let focus = if is_directed { Focus::default() } else { Focus::new(&state.lab) };
-    let session = state.guide.director().filter(|_| !state.ui.is_chosen);
-    let only_keys = session.and_then(|it| it.figure().cast.keys.as_deref());
+    let only_keys = model::present::stage::keys(state);
     let Omitted { details, revisions, .. } = model::present::stage::omitted(state);
     Focus { omits_details: details, omits_numbers: details && revisions, only_keys, ..focus }
 }

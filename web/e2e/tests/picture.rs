@@ -42,7 +42,7 @@ async fn three_slides_show_a_partition_a_read_index_and_generations() -> Answer 
     for (name, slide, text, commands) in [
         ("partition", 6, EN.rows.by_index, ""),
         ("read-index", 11, &EN.rows.read_index(10), "run until read-index-known n2"),
-        ("generations", 17, "goes", ""),
+        ("generations", 17, "pet", ""),
     ] {
         browser.eval(&format!("location.hash = '#lesson=how-etcd-works.{slide}&hall'")).await?;
         browser

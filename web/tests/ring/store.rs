@@ -313,6 +313,10 @@ impl Owner<'_> {
             else {
                 continue;
             };
+            if clock.is_some_and(|it| text(it).starts_with("TTL")) {
+                assert_eq!(self.server.lessor().lookup(lease).map(|it| it.ttl), Some(seconds));
+                continue;
+            }
             let leader = self.world.machines().find(|it| Some(it.member()) == self.server.leader());
             let leader = leader.expect("only a leader counts");
             let timed = leader.server.as_ref().and_then(|it| it.lessor().lookup(lease));

@@ -9,7 +9,6 @@ use e2e::{
     visitor::arrive,
     words::EN,
 };
-use figures::options::Half;
 use model::present::headline::request::Asked;
 use serde_json::json;
 use std::time::Duration;
@@ -103,9 +102,9 @@ impl Visitor {
         self.choose("put").await?;
         self.send("put toy owl").await?;
         self.has_revisions("55555").await?;
-        // the asked member's row grows, and on a busy machine the picture is behind the engine
-        self.browser.sees("[data-thing^=Request]", "owl").await?;
-        self.gets("OK").await
+        // on a busy machine, the picture is behind the engine
+        self.browser.sees("[data-thing*=Change]", "owl").await?;
+        self.browser.sees(".terminal .output", "OK").await
     }
 
     async fn write_and_read_on_both_sides(&mut self) -> Answer {
@@ -155,9 +154,6 @@ impl Visitor {
     }
 
     async fn watch_lease_and_compact(&mut self) -> Answer {
-        if self.hand == Hand::Finger {
-            self.tap(".halves button", EN.rows.half(Half::Store)).await?;
-        }
         self.pick(&thing("Number(Revision, 5)"), EN.play.watch_from_here).await?;
         has_run(&self.browser, "c2: watch toy --rev=5").await?;
         self.browser.sees(".terminal .output", "PUT\ntoy\nowl\nPUT\ntoy\nhen").await?;
@@ -260,7 +256,7 @@ async fn the_scissors_stay_under_a_resting_mouse_although_a_message_passes_there
     let [x, y] = at;
     let has_message = format!(
         "(window.lab.run('run 500us'), window.lab.drawn())
-            .then(() => !!document.elementFromPoint({x}, {y}).closest('[data-thing^=Message]'))"
+            .then(() => !!document.elementFromPoint({x}, {y}).closest('[data-thing^=Packet]'))"
     );
     browser.until(&has_message).await?;
 

@@ -51,7 +51,7 @@ async fn every_storys_map_has_the_engines_numbers() -> Answer {
             browser.until(&format!("{STEP} === {step}")).await?;
             let whole = "document.querySelector('.told h1').textContent.length > 5
                 && document.querySelector('.reasons .source').href.startsWith('https://github.com/etcd-io/')
-                && (!!document.querySelector('[data-open] [data-thing^=Sheet]')
+                && (!!document.querySelector('[data-open] [data-thing$=Divider]')
                     || [1, 2].includes(document.querySelectorAll('[data-open] .is-lit').length))";
             assert_eq!(browser.eval(whole).await?, true, "step {step} of {story}");
             seen.push(browser.eval(NUMBERS).await?);

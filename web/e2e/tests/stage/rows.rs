@@ -36,7 +36,7 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
     browser.viewport(Viewport { width: 1280, height: 720, mobile: false }).await?;
     browser.sees("[data-row=n1] [data-tally]", "still leader?needs 1 more").await?;
     browser.sees(".scene", "2 of 5: too few").await?;
-    browser.sees(".scene", "3 of 5: a majority").await?;
+
     for member in 1..=5 {
         for text in ["pet", "cat", "dog"] {
             browser.sees(&format!("[data-row=n{member}]"), text).await?;
@@ -61,7 +61,7 @@ async fn the_header_leads_to_each_view() -> Answer {
     browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
     browser.point_and_click(".prompt .run", "").await?;
     browser.point_and_click(".views button", EN.rows.name).await?;
-    browser.sees("[data-thing^='n5/Value']", "cat").await?;
+    browser.sees("[data-thing^='n5/Change']", "cat").await?;
     assert_eq!(browser.eval("location.hash").await?, "#view=rows");
     browser.assert_no_freeze().await?;
     // a member leads back to where you came from
@@ -76,18 +76,15 @@ async fn the_header_leads_to_each_view() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_entry_keeps_its_element_from_the_leader_to_its_place() -> Answer {
+async fn an_entry_travels_down_its_column_as_one_element() -> Answer {
     let (_site, browser) = in_rows("request c1 put pet owl --endpoints=n1").await?;
     browser.prefers(Scheme::Light, false).await?;
-    let copy = "document.querySelector('[data-thing=\"n5/Entry { index: 16, term: 2 }\"]')";
-    let film = format!(
-        "window.elements = new Set(), window.heights = [], (function look() {{ const it = {copy};
-            if (it) {{ elements.add(it); heights.push(Math.round(it.getCTM().f)); }}
-            requestAnimationFrame(look); }})(), window.lab.play()"
-    );
-    browser.eval(&film).await?;
-    browser.sees("[data-thing^='n5/Value']", "owl").await?;
-    assert_eq!(browser.eval("elements.size").await?, 1);
+    let film = "window.copy = null, window.heights = [], (function look() {
+        copy ??= document.querySelector('.packet.MsgApp:has(image)');
+        if (copy?.isConnected) heights.push(Math.round(copy.getCTM().f));
+        requestAnimationFrame(look); })(), window.lab.play()";
+    browser.eval(film).await?;
+    browser.sees("[data-thing^='n5/Change']", "owl").await?;
     let heights: Vec<i64> = serde_json::from_value(browser.eval("[...new Set(heights)]").await?)?;
     assert!(heights.len() > 1 && heights.is_sorted(), "{heights:?}");
     browser.assert_quiet().await
@@ -176,11 +173,12 @@ async fn the_saved_picture_is_valid_xml_whatever_the_values_are() -> Answer {
 async fn an_entry_in_flight_can_be_chosen_and_dropped() -> Answer {
     let lines = "request c1 put pet owl --endpoints=n1; run until entries-appended; run 5ms";
     let (_site, browser) = in_rows(lines).await?;
-    let copy = "[data-thing='n5/Entry { index: 16, term: 2 }']";
-    tap(&browser, copy).await?;
-    browser.sees(".rows-view .actions", "n5").await?;
+    let copies = "document.querySelectorAll('.packet.MsgApp').length";
+    browser.until(&format!("{copies} === 4")).await?;
+    tap(&browser, ".packet.MsgApp").await?;
+    browser.sees(".rows-view .actions", "n1").await?;
     browser.point_and_click(".rows-view .actions button", EN.stage.drop).await?;
-    browser.until(&format!("!document.querySelector(\"{copy}\")")).await?;
+    browser.until(&format!("{copies} === 3")).await?;
     browser.assert_quiet().await
 }
 

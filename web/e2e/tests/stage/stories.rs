@@ -215,10 +215,10 @@ async fn a_click_keeps_the_focus_and_a_double_click_counts_once() -> Answer {
     // the isolated member can be reconnected where it was isolated
     act(&browser, 1, "isolate n1").await?;
     up(&browser).await?;
-    browser.until("!!document.querySelector('.link.cut, [data-thing^=Sheet]')").await?;
+    browser.until("!!document.querySelector('.link.cut, .tear')").await?;
     act(&browser, 1, "heal").await?;
     up(&browser).await?;
-    browser.until("!document.querySelector('.link.cut, [data-thing^=Sheet]')").await?;
+    browser.until("!document.querySelector('.link.cut, .tear')").await?;
     browser.assert_quiet().await
 }
 

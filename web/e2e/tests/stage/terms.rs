@@ -7,7 +7,6 @@ use e2e::{
     level::learn,
     words::EN,
 };
-use figures::options::Half;
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -31,7 +30,7 @@ async fn in_figure_7_one_candidate_loses_and_another_repairs_the_logs() -> Answe
     browser.assert_no_barriers("in the logs alone").await?;
 
     browser.point_and_click(".logs-switch", EN.rows.with_stores).await?;
-    browser.sees("[data-thing='Title(Revision)']", EN.rows.half(Half::Store)).await?;
+    browser.sees("[data-thing='Title(Revision)']", EN.ring.store).await?;
     browser.point_and_click(".logs-switch", EN.rows.logs_alone).await?;
     browser.sees("[data-thing='Title(Index)']", "term").await?;
     browser.assert_quiet().await

@@ -32,8 +32,8 @@ const LOST_AT_RECEIVER: f64 = 0.9;
 const PARCEL: Em = Em(2.6);
 
 impl Drawing<'_> {
-    pub(super) fn messages(&self, scene: &mut Scene, wires: &[(ClientId, Polyline)]) {
-        let (rows, network, world) = (self.rows, &self.rows.network, self.source.timeline.world());
+    pub(super) fn cuts(&self, scene: &mut Scene) {
+        let network = &self.rows.network;
         if network.cuts.len() > MAX_CUTS {
             scene.add(self.count_of_cuts(network.cuts.len()));
         } else {
@@ -41,6 +41,10 @@ impl Drawing<'_> {
                 self.cut(scene, *cut);
             }
         }
+    }
+
+    pub(super) fn messages(&self, scene: &mut Scene, wires: &[(ClientId, Polyline)]) {
+        let (rows, network, world) = (self.rows, &self.rows.network, self.source.timeline.world());
         self.arrows(scene);
         let waiting =
             rows.request.iter().filter(|request| rows.script.is_none() && !request.has_ended());

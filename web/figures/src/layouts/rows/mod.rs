@@ -160,6 +160,7 @@ impl Drawing<'_> {
 
         self.headings(&mut scene);
         self.network(&mut scene);
+        self.cuts(&mut scene);
         for (row, frames) in self.placed_rows() {
             self.member(&mut scene, row, frames);
             let first = scene.elements.len();

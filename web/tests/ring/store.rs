@@ -125,7 +125,7 @@ fn a_compaction_leaves_a_trace_of_what_it_has_removed() {
 }
 
 #[test]
-fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
+fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_gets() {
     let mut lab = after(1, "put pet cat; put pet dog; put pet owl; run 100ms");
     let before = lab.timeline().cursor();
     lab.run_to_end("watch pet --rev=3; run 500ms");
@@ -148,7 +148,7 @@ fn a_watcher_from_the_past_points_at_its_revision_and_lights_what_it_lacks() {
     let expected = [
         ([yours, group(Group::Unsynced)].join(" · "), 2),
         ([yours, EN.store.sending].join(" · "), 2),
-        ([yours, group(Group::Synced)].join(" · "), 0),
+        ([yours, group(Group::Synced)].join(" · "), 2),
     ];
     assert_eq!(states, expected);
 }

@@ -297,7 +297,7 @@ async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
     browser.press("Escape").await?;
     browser.let_go(Hand::Mouse, way[1]).await?;
     browser
-        .sees(".at-rows .prompt input[placeholder='compaction 2']:placeholder-shown", "")
+        .until("document.querySelector('.at-rows .prompt input').value === 'compaction 2'")
         .await?;
 
     let way = [place("n1/Member").await?, place("n4/Member").await?];

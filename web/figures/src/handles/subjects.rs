@@ -8,7 +8,9 @@ use crate::{
         subject::of_entry,
     },
     read::inside::watchers::Cursor,
-    scene::{Axis, Control, ElementKind, Exit, HandleId, Id, Inner, Scene, StorePart, Takes},
+    scene::{
+        Axis, Control, Element, ElementKind, Exit, HandleId, Id, Inner, Scene, StorePart, Takes,
+    },
 };
 use account::survey::has_one_history;
 
@@ -22,7 +24,7 @@ impl HandleBuilder<'_> {
             {
                 let name = self.words.handles.unfold(*numbers.start(), *numbers.end());
                 let is_number = matches!(element.id.kind, ElementKind::Span(..));
-                element.control = if is_number { Control::Button(name) } else { Control::Pointer };
+                element.control = if is_number { button(element, &name) } else { Control::Pointer };
                 self.gestures.handles.entry(element.id.clone()).or_default().tap =
                     Some(Gesture::Unfold(*numbers.end()));
                 continue;
@@ -41,9 +43,9 @@ impl HandleBuilder<'_> {
                     Control::Button(self.words.stage.revision(revision))
                 }
                 (_, Subject::Watcher(client)) => {
-                    Control::Button(self.words.handles.watcher(client))
+                    button(element, &self.words.handles.watcher(client))
                 }
-                (_, Subject::Lease(_)) => Control::Button(self.words.handles.lease.into()),
+                (_, Subject::Lease(_)) => button(element, self.words.handles.lease),
                 _ => Control::Pointer,
             };
             let handle = self.gestures.handles.entry(element.id.clone()).or_default();
@@ -92,4 +94,10 @@ impl HandleBuilder<'_> {
             _ => return None,
         })
     }
+}
+
+/// A button's name has to have the words that it shows, for those who say them aloud.
+fn button(element: &Element, name: &str) -> Control {
+    let shown = Vec::from_iter(element.texts()).join(" ");
+    Control::Button(if name.contains(&shown) { name.into() } else { format!("{shown} · {name}") })
 }

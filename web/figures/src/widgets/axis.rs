@@ -64,10 +64,10 @@ impl<'a> Numbers<'a> {
         for (position, column) in columns.filter(|(at, it)| it.from <= self.last && !is_hidden(at))
         {
             let (frame, to) = (scale.column(position, line), column.to.min(self.last));
-            let tone = if column.is(self.conflict) {
-                Tone::Alarm
-            } else if self.yours.iter().any(|number| column.is(Some(*number))) {
+            let tone = if self.yours.iter().any(|number| column.is(Some(*number))) {
                 Tone::Hue
+            } else if column.is(self.conflict) {
+                Tone::Alarm
             } else {
                 Tone::Muted
             };

@@ -160,6 +160,11 @@ impl Flag {
                     .hue(self.hue)
                     .classes(self.class),
             );
+            // it may pass other keys, so a knob marks its own
+            let id =
+                Id { kind: ElementKind::Second(Box::new(self.stem.kind.clone())), ..self.stem };
+            let knob = Rect::square(Point { y: stem.top, ..top }, theme.padding);
+            scene.add(Element::new(id, knob, Shape::Round, Style::Solid).hue(self.hue));
         }
         Some(rect)
     }

@@ -9,7 +9,7 @@ use crate::{
         Ring, Scene, Shape, Style, Text, Tone,
     },
 };
-use account::cluster::frame::PacketView;
+use account::cluster::{frame::PacketView, message::Class};
 use engine::{base::Time, sim::Peer};
 
 pub const MAX_WORDS_WIDTH: Em = Em(12.5);
@@ -102,7 +102,14 @@ impl<'a> Message<'a> {
         let (mut element, points) = worded.or_else(|| self.dot(painter, route))?;
 
         let kind = packet.name.split(' ').next().filter(|name| name.starts_with("Msg"));
-        element.classes = format!("packet {}", kind.unwrap_or_default());
+        let is_heartbeat = matches!(packet.class, Class::Heartbeat | Class::HeartbeatAnswer);
+        let routine =
+            if is_heartbeat && element.captions.is_empty() && !packet.reads && !packet.held {
+                " routine"
+            } else {
+                ""
+            };
+        element.classes = format!("packet {}{routine}", kind.unwrap_or_default());
         element.hint.clone_from(&packet.name);
         element.control = Control::Pointer;
 

@@ -12,16 +12,12 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use model::{
-    present::{
-        headline::Report,
-        pictures::lanes::LanesView,
-        requests::{Item, Outcome, Requests},
-    },
+    present::{headline::Report, pictures::lanes::LanesView},
     state::{lab::Lab, ui::lanes::LanesState},
 };
 
 /// Returns each narrator of the last request, and whether it says that this has succeeded. `None` is no verdict.
-fn verdicts(lab: &Lab) -> [(&'static str, Option<bool>); 5] {
+fn verdicts(lab: &Lab) -> [(&'static str, Option<bool>); 4] {
     let timeline = lab.timeline();
     let act = timeline.acts().last().expect("the request");
     let is_ok = |answer: &Answer| !matches!(answer, Answer::Failed { .. });
@@ -47,16 +43,7 @@ fn verdicts(lab: &Lab) -> [(&'static str, Option<bool>); 5] {
         .find(|it| it.sent.moment == act.moment)
         .and_then(|it| it.answer.as_ref())
         .map(is_ok);
-    let list =
-        Requests::default().list(timeline, None).items.into_iter().find_map(|item| match item {
-            Item::Row(row) if row.began == act.moment => match row.outcome {
-                Outcome::Answered(_) | Outcome::Done => Some(true),
-                Outcome::Failed(_) => Some(false),
-                _ => None,
-            },
-            _ => None,
-        });
-    [("picture", picture), ("headline", headline), ("step", step), ("lanes", lanes), ("list", list)]
+    [("picture", picture), ("headline", headline), ("step", step), ("lanes", lanes)]
 }
 
 #[test]

@@ -302,7 +302,11 @@ impl Drawing<'_> {
             has_room &= write(id, wordings, rect, hue) || position > 0;
         }
         // on the left, “store” and “log” would be read as one phrase, and alone it would seem to name the card
-        if has_room && seat.outward == Outward::Right && !self.rows.omitted.store {
+        if has_room
+            && seat.outward == Outward::Right
+            && !self.rows.omitted.store
+            && !self.measures.is_low
+        {
             write(Ring::DrumName.of(member), vec![Text::note(text.store)], card.drum, Hue::Ink);
         }
     }

@@ -65,7 +65,8 @@ impl Drawing<'_> {
         if sides.side_of(below.member).is_some()
             && let Some(commands) = sides.cut(&Vec::from_iter(upper.map(|row| row.member)))
         {
-            let x = (self.sizes.gutter.right - self.theme.margin).max(self.theme.button_height / 2);
+            let x =
+                (self.sizes.gutter.right - 2 * self.theme.margin).max(self.theme.button_height / 2);
             let center = Point { x, y: above.card.bottom.midpoint(below.card.top) };
             let scissors = sign(id, center, self.theme.button_height, SCISSORS).classes("scissors");
             handles.button(

@@ -289,7 +289,10 @@ impl Drawing<'_> {
         for pair in self.layout.rows.windows(2) {
             let (above, below) = (&pair[0], &pair[1]);
             if let Some(gap) = self.layout.tear_between(above, below) {
-                let left = Point { x: self.sizes.gutter.left, y: gap.center_y() };
+                // the wires of the clients pass it, because they aren't cut
+                let clearance =
+                    if self.sizes.is_phone { 0 } else { self.theme.margin + self.theme.padding };
+                let left = Point { x: self.sizes.gutter.left + clearance, y: gap.center_y() };
                 path += &tear(&self.theme, left, gap.shrink_x(self.theme.stroke).right_center());
             } else {
                 let link = CubicBezier::straight(above.circle.center(), below.circle.center());

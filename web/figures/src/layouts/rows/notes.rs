@@ -185,9 +185,20 @@ impl Drawing<'_> {
             {
                 continue;
             }
-            let (painter, [_, below]) = (self.small(), self.lines(frames, self.theme.chip_height));
-            let note = painter.request(&request, self.rows.script.as_ref(), below);
-            self.place(notes, frames, Element { style: Style::Soft, shape: Shape::Round, ..note });
+            for height in [self.theme.chip_height, self.theme.line_height + self.theme.stroke] {
+                let frame = Rect::from_size(self.sizes.store.right - self.sizes.log.left, height);
+                let note = self.small().request(&request, self.rows.script.as_ref(), frame);
+                if self
+                    .place(
+                        notes,
+                        frames,
+                        Element { style: Style::Soft, shape: Shape::Round, ..note },
+                    )
+                    .is_some()
+                {
+                    break;
+                }
+            }
         }
     }
 

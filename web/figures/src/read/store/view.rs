@@ -13,11 +13,15 @@ use crate::{
     },
     scene::columns::{Column, columns},
 };
-use account::request::Request;
+use account::{request::Request, survey::recent_acts};
 use engine::{
     base::{Bytes, MachineId, Time},
-    etcd::{mvcc::Store, server::Response},
-    sim::{Body, ClientId, Machine, Peer, World},
+    etcd::{
+        mvcc::Store,
+        server::{Request, Response},
+    },
+    lab::script::TERMINAL,
+    sim::{Body, ClientId, Machine, Peer, World, timeline::Timeline},
 };
 
 /// The keys of a larger store aren't counted.
@@ -144,7 +148,7 @@ impl StoreView {
 
         view.find_removed(member);
         view.light_request(rows);
-        view.light_events(rows, world);
+        view.light_events(rows, source.timeline);
         view.light_repair(rows);
         let leader = row.member.lead.machine.and_then(|leader| world.machine(leader));
         view.time_leases(leader, rows.now);
@@ -205,12 +209,26 @@ impl StoreView {
         }
     }
 
-    /// Lights the changes that a watcher has yet to get, or that are on their way to its client.
-    fn light_events(&mut self, rows: &Rows, world: &World) {
+    /// Lights the changes that a watcher has yet to get, or that are on their way to its client. While a watch is
+    /// your last action, those that it has got stay lit.
+    fn light_events(&mut self, rows: &Rows, timeline: &Timeline) {
+        let (world, last) = (timeline.world(), recent_acts(timeline).next());
+        let is_watching = last.is_some_and(|act| {
+            act.action.client() == Some(TERMINAL)
+                && matches!(act.action.request(), Some(Request::Watch(_)))
+        });
+        let server = world.machine(self.member).and_then(|it| it.server.as_ref());
+        let first_lit = |cursor: &Cursor| {
+            let watcher = server.and_then(|it| it.watches().watchable().watcher(cursor.id));
+            watcher
+                .filter(|_| is_watching && cursor.client == TERMINAL)
+                .map_or(cursor.next, |it| it.first_revision.0)
+        };
+
         let histories = self.keys.iter().flat_map(|keys| &keys.histories);
         for history in histories {
             let watchers = self.watchers.iter().filter(|it| is_watched(&it.watched, &history.key));
-            let Some(next) = watchers.map(|it| it.next).min() else { continue };
+            let Some(next) = watchers.map(first_lit).min() else { continue };
             let due = history
                 .changes
                 .iter()

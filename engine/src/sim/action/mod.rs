@@ -6,7 +6,7 @@
 //! 1. Add the variant here. Check it in `sim/action/check.rs`, and carry it out in
 //!    `sim/action/act.rs`. A fault of the network goes into `Network::act` and `Network::heal`
 //!    instead. Also list that in `lab/insight/faults.rs`, and in `has_other_faults` of
-//!    `web/model/src/present/pictures/handles/sides.rs`.
+//!    `web/account/src/cluster/sides.rs`.
 //! 2. Add its command to `lab/script/verbs.rs`. If an argument isn't a single word, also parse and
 //!    print it in `lab/script/syntax/`.
 //! 3. Give it a headline in `web/model/src/present/headline/change.rs`, and a test case in

@@ -3,7 +3,7 @@
 //! # Adding a step of a story
 //!
 //! 1. Add its `Kind` here, and its sentences to its story's file in this folder.
-//! 2. Say which cards it highlights in `web/model/src/present/pictures/parts/staging.rs`.
+//! 2. Say which cards it highlights in `web/figures/src/read/staging.rs`.
 //! 3. Name its function in etcd's source in `web/model/src/explain/steps.txt`.
 
 use crate::base::decisions::{decisions, kebab};

@@ -6,7 +6,7 @@ use figures::scene::{Keyframes, Pose};
 use js_sys::{Array, Object};
 use wasm_bindgen::prelude::*;
 
-/// The curve of `ease` in `web/model/src/scene/actor.rs`.
+/// The curve of `ease` in `web/figures/src/scene/actor.rs`.
 const EASING: &str = "cubic-bezier(0.333, 0, 0.667, 1)";
 
 // web-sys only has these behind its flag for unstable interfaces

@@ -194,9 +194,9 @@ impl Rows {
         let playhead = source.playhead.filter(|_| script.is_none());
         let reveal =
             playhead.and_then(|playhead| Reveal::new(playhead, !source.section.hides_steps));
-        let before = source.world_before(script.as_ref(), reveal.as_ref());
-        let members =
-            Contents::all(source, script.as_ref(), reveal.as_ref(), before.as_deref(), disks);
+        let (story, turn) = (script.as_ref(), reveal.as_ref());
+        let before = source.world_before(story, turn);
+        let members = Contents::all(source, story, turn, before.as_deref(), disks);
         let mut pins = Pins::find(source, &members, capacity.has_one_key);
 
         let (request, second_request) = requests(source, script.as_ref(), reveal.as_ref(), &pins);
@@ -218,11 +218,8 @@ impl Rows {
         let row = |member: &Contents| {
             let log = Log::read(member, &members, &indexes, setup_end, source.omitted, &describe);
             let store = Keys::read(source, member, &members, read_keys, &revisions);
-            let dropped = Dropped::find(source, member.view.id, disks);
-            Row {
-                dropped,
-                ..Row::new(source, member, log, store, request.as_ref(), &narration, &focus)
-            }
+            let row = Row::new(source, member, log, store, request.as_ref(), &narration, &focus);
+            Row { dropped: Dropped::find(source, member.view.id, disks), ..row }
         };
         let rows: Vec<Row> = source.shown(&members).map(row).collect();
 

@@ -18,7 +18,7 @@ use engine::{
     base::{Bytes, MachineId, Time},
     etcd::{
         mvcc::Store,
-        server::{Request, Response},
+        server::{self, Response},
     },
     lab::script::TERMINAL,
     sim::{Body, ClientId, Machine, Peer, World, timeline::Timeline},
@@ -215,7 +215,7 @@ impl StoreView {
         let (world, last) = (timeline.world(), recent_acts(timeline).next());
         let is_watching = last.is_some_and(|act| {
             act.action.client() == Some(TERMINAL)
-                && matches!(act.action.request(), Some(Request::Watch(_)))
+                && matches!(act.action.request(), Some(server::Request::Watch(_)))
         });
         let server = world.machine(self.member).and_then(|it| it.server.as_ref());
         let first_lit = |cursor: &Cursor| {

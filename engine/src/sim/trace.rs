@@ -23,7 +23,7 @@ impl Trace {
     }
 
     /// Returns the decision if a server made it.
-    pub(crate) fn server(&self) -> Option<&server::Trace> {
+    pub fn server(&self) -> Option<&server::Trace> {
         pick!(&self.what, What::Server(trace) => trace)
     }
 }

@@ -88,7 +88,7 @@ fn a_lease_only_has_a_time_at_the_leader() {
         .elements
         .iter()
         .filter(|it| matches!(it.id.kind, ElementKind::Grip(HandleId::Clock(..))));
-    assert_eq!(Vec::from_iter(clocks.map(text)), ["10 s left", "TTL 10 s", "TTL 10 s"]);
+    assert_eq!(Vec::from_iter(clocks.map(text)), ["lease: 10 s left", "TTL 10 s", "TTL 10 s"]);
 }
 
 #[test]

@@ -69,7 +69,7 @@ impl StepReader {
         } else if let Event::Act { action, request } = moment.event {
             let action = &timeline.acts()[action as usize].action;
             found.push(of_action(action));
-            self.request.begin(action, request);
+            self.request.begin(id, action, request);
             // a request doesn't make a failing campaign news again
             self.recent.retain(|step| request.is_some() && step.kind.is_unrest());
         }
@@ -91,7 +91,7 @@ impl StepReader {
         found.extend(of_rounds);
         self.read_storage(moment, &mut found);
         self.watches.read(id, moment, &mut found);
-        self.request.read(id, moment, &mut found);
+        self.request.read(timeline, id, moment, &mut found);
         found.order_by_key(|(_, kind)| {
             (kind.is_recovery(), matches!(kind, StepKind::Notified { .. } | StepKind::SegmentCut))
         });

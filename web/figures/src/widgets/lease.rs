@@ -68,6 +68,7 @@ impl LeaseGauge<'_> {
             Some(leader) => words.store.lease_left(left, leader),
             // a new leader adds an election timeout
             None if left > ttl && self.key.is_none() => words.inside.extended(ttl, left - ttl),
+            None if self.key.is_some() => words.store.lease_named(left),
             None => words.store.lease_short(left),
         };
         let tone = if left == 0 { Tone::Alarm } else { Tone::Ink };

@@ -19,8 +19,8 @@ use model::{
     present::{
         headline::{
             self, Claim, Headline, Outcome, Report,
-            answer::{Answer, Freshness},
             change::{Change, ChangeKind},
+            explanation::{Explanation, Freshness},
             request::{Asked, Waiting},
         },
         tools::because::{Because, Principle},
@@ -196,7 +196,8 @@ fn planted_false_claims_are_caught() {
 
     // n1 was cut off before the write
     let has_it = |claim: &mut Claim| {
-        let Report::Answered(Answer::Put { on_disk: Some((_, by)), .. }) = report(claim) else {
+        let Report::Answered(Explanation::Put { on_disk: Some((_, by)), .. }) = report(claim)
+        else {
             panic!("it's safe")
         };
         assert_eq!(*by, ids(&[2, 3, 4, 5]));
@@ -217,9 +218,9 @@ fn planted_false_claims_are_caught() {
     );
 
     let is_fresh = |claim: &mut Claim| {
-        let found = headline::answer::Found::Keys(0);
+        let found = headline::explanation::Found::Keys(0);
         let freshness = Freshness::Confirmed { revision: 1 };
-        *report(claim) = Report::Answered(Answer::Read {
+        *report(claim) = Report::Answered(Explanation::Read {
             member: MachineId(1),
             found,
             freshness,

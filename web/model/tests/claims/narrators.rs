@@ -82,3 +82,17 @@ fn every_narrator_agrees_with_the_exit_code() {
     }
     assert!(outcomes.iter().all(|count| *count >= 10), "{outcomes:?}");
 }
+
+#[test]
+fn another_clients_write_does_not_make_your_lost_one_look_safe() {
+    let lab = super::after(
+        "partition n4 n1 | n2 n3 n5; request c1 put pet bee --endpoints=n4; run 50ms; run until became-leader; run 80ms; \
+         request c2 put pet owl --endpoints=n3; run 200ms",
+    );
+    let followed = Request::followed(lab.timeline(), None).expect("your write");
+    let outcome = claim(&lab).outcome.expect("an outcome");
+
+    assert!(followed.is_doomed);
+    assert_eq!(outcome.action, followed.began);
+    assert!(matches!(outcome.report, Report::Waiting(it) if it.write.is_lost()));
+}

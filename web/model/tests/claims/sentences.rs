@@ -11,8 +11,8 @@ use model::{
     explain::rule::Rule,
     present::{
         headline::{
-            answer::Plain,
             change::ChangeKind,
+            explanation::Plain,
             request::{Asked, ProgramState},
         },
         tools::because::Because,

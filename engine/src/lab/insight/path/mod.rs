@@ -9,6 +9,7 @@ mod entry_walk;
 mod read_walk;
 mod step;
 mod trail;
+mod walk;
 mod watch_walk;
 
 use super::{
@@ -32,6 +33,7 @@ use crate::{
 };
 pub use step::{PathStep, StepKind};
 use trail::Sender;
+pub use walk::Walk;
 
 /// Something that can be followed, and when it began.
 #[derive(Clone, PartialEq, Eq, Debug)]

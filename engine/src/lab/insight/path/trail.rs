@@ -43,55 +43,70 @@ impl Sender {
     }
 }
 
-/// The steps that were found so far.
-pub(super) struct Trail<'a> {
+/// The moment that a walk is reading. In a forecast, it lies beyond the end of the timeline.
+#[derive(Clone, Copy)]
+pub(super) struct Now<'a> {
     pub timeline: &'a Timeline,
+    pub id: MomentId,
+    pub moment: &'a Moment,
+}
+
+impl<'a> Now<'a> {
+    pub fn new(timeline: &'a Timeline, id: MomentId) -> Option<Now<'a>> {
+        Some(Now { timeline, id, moment: timeline.moment(id)? })
+    }
+
+    /// Returns the moments after a start, at most `MOMENTS` of them. A path that takes longer isn't followed to its end.
+    pub fn after(timeline: &'a Timeline, start: MomentId) -> impl Iterator<Item = Now<'a>> {
+        (start + 1..=timeline.head().min(start + MOMENTS)).map_while(|id| Now::new(timeline, id))
+    }
+}
+
+/// The steps that were found so far.
+#[derive(Clone)]
+pub(super) struct Trail {
     /// The moment when the request was last sent, or when the path began.
     pub sent: MomentId,
     pub steps: Vec<PathStep>,
-    /// True if no more steps will come.
+    /// True if its client has the answer, or has given up.
     pub over: bool,
 }
 
-impl<'a> Trail<'a> {
-    pub(crate) fn new(timeline: &'a Timeline, sent: MomentId) -> Trail<'a> {
-        Trail { timeline, sent, steps: Vec::new(), over: false }
+impl Trail {
+    pub(crate) fn new(sent: MomentId) -> Trail {
+        Trail { sent, steps: Vec::new(), over: false }
     }
 
-    /// Returns the moments after the start, at most `MOMENTS` of them. A path that takes longer isn't followed to its end.
-    pub(crate) fn moments(&self) -> impl Iterator<Item = (MomentId, &'a Moment)> + use<'a> {
-        let (timeline, sent) = (self.timeline, self.sent);
-        let end = timeline.head().min(sent + MOMENTS);
-        (sent + 1..=end).map_while(move |id| Some((id, timeline.moment(id)?)))
-    }
-
-    pub(crate) fn step(&mut self, moment: MomentId, since: Time, what: StepKind) {
-        let at = self.timeline.moment(moment).map_or(since, |moment| moment.at);
-        let later = moment > self.timeline.cursor();
-        self.steps.push(PathStep { moment, since: since.min(at), at, later, what });
+    pub(crate) fn step(&mut self, now: Now, since: Time, what: StepKind) {
+        let (at, later) = (now.moment.at, now.id > now.timeline.cursor());
+        self.steps.push(PathStep { moment: now.id, since: since.min(at), at, later, what });
     }
 
     /// Adds a step that has lasted since the last one ended.
-    pub(crate) fn after_last(&mut self, moment: MomentId, what: StepKind) {
-        self.step(moment, self.before(), what);
+    pub(crate) fn after_last(&mut self, now: Now, what: StepKind) {
+        self.step(now, self.before(now), what);
     }
 
     /// Adds a step that has lasted since the cause of its moment, such as the flight of a message.
-    pub(crate) fn after_cause(&mut self, moment: MomentId, what: StepKind) {
-        let cause = self.timeline.moment(moment).map_or(moment, |moment| moment.cause);
-        self.step(moment, self.at(cause), what);
+    pub(crate) fn after_cause(&mut self, now: Now, what: StepKind) {
+        self.step(now, now.timeline.time_of(now.moment.cause), what);
+    }
+
+    /// Adds a decision that has no step of its own.
+    pub(crate) fn link(&mut self, now: Now, trace: &Trace) {
+        self.step(now, now.moment.at, StepKind::Link { trace: Box::new(trace.clone()) });
     }
 
     /// Adds the step of a client that tries again or gives up at this moment. Returns true if it sends the request again.
-    pub(crate) fn timer(&mut self, id: MomentId, event: &Event, sender: Sender) -> bool {
-        match *event {
+    pub(crate) fn timer(&mut self, now: Now, sender: Sender) -> bool {
+        match now.moment.event {
             Event::Retry { client, request } if sender.is(client, request) => {
-                self.after_last(id, StepKind::Retried { client });
-                self.sent = id;
+                self.after_last(now, StepKind::Retried { client });
+                self.sent = now.id;
                 return true;
             }
             Event::Timeout { client, request } if sender.is(client, request) => {
-                self.after_last(id, StepKind::GaveUp { client });
+                self.after_last(now, StepKind::GaveUp { client });
                 self.over = true;
             }
             _ => {}
@@ -100,34 +115,33 @@ impl<'a> Trail<'a> {
     }
 
     /// Adds the step of a client that has waited for a connection and sends the request now. Returns true if it does.
-    pub(crate) fn connects(&mut self, id: MomentId, what: &What, sender: Sender) -> bool {
+    pub(crate) fn connects(&mut self, now: Now, what: &What, sender: Sender) -> bool {
         let What::Client(Client::RequestSent { client, request, member }) = *what else {
             return false;
         };
-        let is_new = sender.is(client, request) && self.sent != id;
+        let is_new = sender.is(client, request) && self.sent != now.id;
         if is_new {
-            self.after_last(id, StepKind::Connected { client, member });
-            self.sent = id;
+            self.after_last(now, StepKind::Connected { client, member });
+            self.sent = now.id;
         }
         is_new
     }
 
     /// Returns when the last step ended. Before the first step, returns when the request was sent.
-    pub(crate) fn before(&self) -> Time {
-        self.steps.last().map_or_else(|| self.at(self.sent), |step| step.at)
-    }
-
-    /// Returns the time of a moment.
-    pub(crate) fn at(&self, moment: MomentId) -> Time {
-        self.timeline.time_of(moment)
+    pub(crate) fn before(&self, now: Now) -> Time {
+        self.steps.last().map_or_else(|| now.timeline.time_of(self.sent), |step| step.at)
     }
 
     /// Returns the whole path. `waits` says why the path hasn't continued, if it's waiting at the playhead.
-    pub(crate) fn end(self, begun: Begun, round: Round, waits: Option<Answer>) -> Path {
-        let Begun { id, at: from, what } = begun;
-        let last = self.steps.last().map_or(from, |step| step.at);
-        let now = self.timeline.now();
-        let Trail { steps, over, .. } = self;
+    pub(crate) fn end(
+        self,
+        timeline: &Timeline,
+        begun: Begun,
+        round: Round,
+        waits: Option<Answer>,
+    ) -> Path {
+        let (Begun { id, at: from, what }, Trail { steps, over, .. }) = (begun, self);
+        let (last, now) = (steps.last().map_or(from, |step| step.at), timeline.now());
         let (to, until) = if over { (last, last) } else { (last.max(now), now) };
         Path {
             id,
@@ -147,13 +161,8 @@ impl<'a> Trail<'a> {
 const MOMENTS: MomentId = 50_000;
 
 /// Adds the steps that follow an entry's `Applied`, up to the next entry.
-pub(crate) fn store_steps(
-    trail: &mut Trail<'_>,
-    id: MomentId,
-    member: MachineId,
-    traces: &[Trace],
-) {
-    let at = trail.at(id);
+pub(crate) fn store_steps(trail: &mut Trail, now: Now, member: MachineId, traces: &[Trace]) {
+    let at = now.moment.at;
     let mut written: Option<StepKind> = None;
     let is_next_entry =
         |what: &What| matches!(what, What::Server(server::Trace::Apply(of::Apply::Applied { .. })));
@@ -163,7 +172,7 @@ pub(crate) fn store_steps(
         let (key, revision, deleted) = match what {
             server::Trace::Apply(of::Apply::TxnDecided { compares, failed }) => {
                 let (compares, held) = (*compares, failed.is_none());
-                trail.step(id, at, StepKind::Decided { member, compares, held });
+                trail.step(now, at, StepKind::Decided { member, compares, held });
                 continue;
             }
             server::Trace::Mvcc(mvcc::Trace::KeyPut { key, revision, .. }) => {
@@ -183,7 +192,7 @@ pub(crate) fn store_steps(
         }
     }
     if let Some(stored) = written {
-        trail.step(id, at, stored);
+        trail.step(now, at, stored);
     }
     for what in whats {
         let step = match *what {
@@ -198,6 +207,6 @@ pub(crate) fn store_steps(
             }
             _ => continue,
         };
-        trail.step(id, at, step);
+        trail.step(now, at, step);
     }
 }

@@ -256,7 +256,8 @@ impl Layout {
         let above = if from.sheet < to.sheet { from.sheet } else { from.sheet - 1 };
         let last = self.rows.iter().rfind(|row| row.sheet == above)?;
         let next = self.sheets.get(above + 1)?;
-        Some(Rect { top: last.card.bottom, bottom: next.top, ..*next })
+        // a note at the edge of the upper card mustn't hide it
+        Some(Rect { top: last.card.bottom.midpoint(last.whole.bottom), bottom: next.top, ..*next })
     }
 }
 

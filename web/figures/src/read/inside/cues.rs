@@ -40,7 +40,7 @@ pub struct DatabaseCues {
 }
 
 impl CardCues {
-    pub fn new(rows: &Rows, row: &Row, is_guided: bool) -> CardCues {
+    pub fn new(rows: &Rows, row: &Row, has_subject: bool) -> CardCues {
         let (step, script) = (rows.step(), rows.script.as_ref());
         // a read includes its revision, and a compaction keeps what was there at its own
         let limit = match (rows.request.as_ref().and_then(|it| it.reads_at), &row.store) {
@@ -53,7 +53,7 @@ impl CardCues {
         let watcher = rows.focus.watcher.zip(rows.focus.revision);
 
         CardCues {
-            has_spare_room: !is_guided,
+            has_spare_room: !has_subject,
             has_one_subject: script.is_some(),
             limit,
             wal: WalCues {

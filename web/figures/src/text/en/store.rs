@@ -25,6 +25,7 @@ words! {
         lease: "lease";
         lease_left(seconds: i64, leader: MachineId): "{seconds} s left at {leader}";
         lease_short(seconds: i64): "{seconds} s left";
+        lease_named(seconds: i64): "lease: {seconds} s left";
         lease_untimed: "Only a leader counts a lease’s time.";
         version(version: i64): "version {version}";
         generations: ["first generation", "second generation", "third generation"];

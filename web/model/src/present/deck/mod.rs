@@ -5,7 +5,7 @@ mod wait;
 
 pub use wait::Waited;
 
-use super::headline::{self, Claim, Headline, HeadlineCache, Report, answer::Answer};
+use super::headline::{self, Claim, Headline, HeadlineCache, Report, explanation::Explanation};
 use crate::state::{
     State,
     demo::{
@@ -233,7 +233,9 @@ impl Claim {
     /// Returns the key and the revision, if the headline is the answer to a put.
     pub fn answered_put(&self) -> Option<(&str, i64)> {
         match (&self.step, &self.outcome.as_ref()?.report) {
-            (None, Report::Answered(Answer::Put { key, revision, .. })) => Some((key, *revision)),
+            (None, Report::Answered(Explanation::Put { key, revision, .. })) => {
+                Some((key, *revision))
+            }
             _ => None,
         }
     }

@@ -20,12 +20,12 @@
 //! 3. Add its check to `web/model/tests/claims/oracle/`. A forecast also has to be played out in
 //!    `web/model/tests/claims/forecasts.rs`.
 
-pub mod answer;
 pub mod campaign;
 pub mod change;
 mod cluster;
 pub mod effect;
 mod event;
+pub mod explanation;
 pub mod failure;
 
 pub mod offline;

@@ -2,10 +2,10 @@
 
 use super::{
     Headline, Situation,
-    answer::Answer,
     campaign::Campaign,
     change::{Change, change},
     effect::FOLLOWED_MOMENTS,
+    explanation::Explanation,
     failure::Failure,
     offline::Offline,
     queue::Queued,
@@ -43,7 +43,7 @@ pub enum Report {
     Change(Change),
     Campaign(MachineId, Campaign),
     Waiting(Waiting),
-    Answered(Answer),
+    Answered(Explanation),
     Failed(Failure),
     Watcher(Watcher),
     Program(Program),
@@ -76,7 +76,7 @@ impl Report {
                 !matches!(watcher.state, WatcherState::Synced { .. } | WatcherState::FromNow { .. })
             }
             Report::Change(change) => change.kind.is_fault(),
-            Report::Answered(answer) => matches!(answer, Answer::Stale { .. }),
+            Report::Answered(answer) => matches!(answer, Explanation::Stale { .. }),
             Report::Program(_) | Report::Queued(_) | Report::Offline(_) => false,
         }
     }
@@ -114,6 +114,11 @@ impl<'a> Situation<'a> {
         let mut outcome = self.outcome_of(act, state)?;
         if act.action.client().is_none() || matches!(act.action, Action::Cancel { .. }) {
             outcome = self.interrupted_request(act).unwrap_or(outcome);
+        } else if act.action.client() != Some(TERMINAL)
+            && matches!(outcome.report, Report::Answered(_))
+        {
+            // the picture follows your request, so “your write is safe” would be taken for that one
+            outcome = self.your_lost_write().unwrap_or(outcome);
         }
 
         let is_unread = matches!(outcome.report, Report::Change(_) | Report::Campaign(..))
@@ -174,11 +179,20 @@ impl<'a> Situation<'a> {
         }
     }
 
+    fn your_last_request(&self) -> Option<&'a Act> {
+        recent_acts(self.timeline)
+            .find(|act| act.action.client() == Some(TERMINAL) && act.action.request().is_some())
+    }
+
+    /// Returns the outcome of your last request, if that's a write which still waits and will never commit.
+    fn your_lost_write(&self) -> Option<Outcome> {
+        let outcome = self.request(self.your_last_request()?)?;
+        matches!(&outcome.report, Report::Waiting(it) if it.write.is_lost()).then_some(outcome)
+    }
+
     /// Returns the outcome of your request that was under way during a later action, once that says more than the action.
     fn interrupted_request(&self, later: &Act) -> Option<Outcome> {
-        let is_yours =
-            |act: &&Act| act.action.client() == Some(TERMINAL) && act.action.request().is_some();
-        let act = recent_acts(self.timeline).find(is_yours)?;
+        let act = self.your_last_request()?;
         if act.action.request()?.is_stream() {
             return None; // it's always under way
         }

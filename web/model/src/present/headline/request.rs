@@ -2,8 +2,8 @@
 
 use super::{
     Outcome, Report, Situation, USUAL,
-    answer::{self, Answer},
     effect::{FOLLOWED_MOMENTS, WriteStatus},
+    explanation::{self, Explanation},
     failure::Failure,
     offline::Offline,
     queue::Queued,
@@ -129,9 +129,9 @@ impl Situation<'_> {
 
         let ending = self.cache.ending.get(act.moment, || self.ending(act, client));
         let Ending { mut settled, decided, mut report } = ending?;
-        if let Report::Answered(Answer::Put { revision, on_disk, .. }) = &mut report {
+        if let Report::Answered(Explanation::Put { revision, on_disk, .. }) = &mut report {
             if self.has_history_of(act) {
-                *on_disk = answer::on_disk(self, *revision);
+                *on_disk = explanation::on_disk(self, *revision);
             }
         } else if let Report::Failed(failure) = &mut report
             && failure.has_no_verdict()
@@ -216,7 +216,7 @@ impl Situation<'_> {
                         && both.contains(&Asked::Read)
                 })
             });
-        let is_confirmed = answer::is_confirmed(self, act);
+        let is_confirmed = explanation::is_confirmed(self, act);
         // on its usual way, a write is applied before its answer arrives, and that's no news
         let write = self.write_status(act);
         let write = if is_stuck || write.is_lost() { write } else { WriteStatus::default() };
@@ -286,7 +286,7 @@ impl Situation<'_> {
                 if !is_program(&act.action) && is_done
                     || request.is_stream() && !matches!(request, Request::Watch(_)) =>
             {
-                Report::Answered(answer::new(self, &record, member, response))
+                Report::Answered(explanation::new(self, &record, member, response))
             }
             _ if code == Some(0) && renews_once(&act.action) => program(ProgramState::Renewed),
             _ if code == Some(0) => {

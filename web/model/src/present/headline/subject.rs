@@ -2,9 +2,9 @@
 
 use super::{
     Claim, CutLink, Headline, Loner, Report,
-    answer::{Answer, Freshness},
     campaign::Campaign,
     change::{Change, ChangeKind},
+    explanation::{Explanation, Freshness},
     failure::Failure,
     request::Waiting,
     watcher::{Watcher, WatcherState},
@@ -144,24 +144,26 @@ fn of_report(report: &Report, headline: &Headline) -> Vec<Subject> {
     }
 }
 
-fn of_answer(answer: &Answer) -> Option<Subject> {
+fn of_answer(answer: &Explanation) -> Option<Subject> {
     match *answer {
-        Answer::Deleted { keys: 0, .. } | Answer::Revoked { .. } | Answer::Plain(..) => None,
-        Answer::Put { lease: Some(lease), .. } => Some(Subject::Lease(lease)),
-        Answer::Put { revision, .. }
-        | Answer::Deleted { revision, .. }
-        | Answer::Read { freshness: Freshness::Past { asked: revision, .. }, .. } => {
+        Explanation::Deleted { keys: 0, .. }
+        | Explanation::Revoked { .. }
+        | Explanation::Plain(..) => None,
+        Explanation::Put { lease: Some(lease), .. } => Some(Subject::Lease(lease)),
+        Explanation::Put { revision, .. }
+        | Explanation::Deleted { revision, .. }
+        | Explanation::Read { freshness: Freshness::Past { asked: revision, .. }, .. } => {
             Some(Subject::Revision(revision))
         }
-        Answer::Txn { revision, .. } => revision.map(Subject::Revision),
-        Answer::Compacted { .. } => Some(Subject::Compacted),
-        Answer::Read { member, .. }
-        | Answer::Stale { member, .. }
-        | Answer::Defragmented { member, .. } => Some(Subject::Member(member)),
-        Answer::Granted { lease, .. }
-        | Answer::Renewed { lease, .. }
-        | Answer::TimeLeft { lease, .. } => Some(Subject::Lease(lease)),
-        Answer::Added { member, .. } => member.map(Subject::Member),
+        Explanation::Txn { revision, .. } => revision.map(Subject::Revision),
+        Explanation::Compacted { .. } => Some(Subject::Compacted),
+        Explanation::Read { member, .. }
+        | Explanation::Stale { member, .. }
+        | Explanation::Defragmented { member, .. } => Some(Subject::Member(member)),
+        Explanation::Granted { lease, .. }
+        | Explanation::Renewed { lease, .. }
+        | Explanation::TimeLeft { lease, .. } => Some(Subject::Lease(lease)),
+        Explanation::Added { member, .. } => member.map(Subject::Member),
     }
 }
 
@@ -182,8 +184,8 @@ fn after_report(report: &Report, headline: &Headline) -> Option<Shortcut> {
             }
             _ => None,
         },
-        Report::Answered(Answer::Put { lease: Some(_), .. }) => Some(Shortcut::CrashLeader),
-        Report::Answered(Answer::Stale { member, .. }) => Some(Shortcut::ReadBehind(member)),
+        Report::Answered(Explanation::Put { lease: Some(_), .. }) => Some(Shortcut::CrashLeader),
+        Report::Answered(Explanation::Stale { member, .. }) => Some(Shortcut::ReadBehind(member)),
         Report::Waiting(Waiting { obstacle: Some(Obstacle::Behind { .. }), .. }) => {
             Some(Shortcut::CatchUp)
         }

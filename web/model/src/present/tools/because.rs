@@ -5,9 +5,9 @@ use crate::{
     explain::rule::Rule,
     present::headline::{
         Claim, Headline, Outcome, Report,
-        answer::{self, Freshness},
         campaign::Campaign,
         effect::WriteStatus,
+        explanation::{self, Freshness},
         failure::Failure,
         request::{Asked, Waiting},
         watcher::{Watcher, WatcherState},
@@ -181,7 +181,7 @@ impl Finder<'_> {
     }
 
     fn of_outcome(&self, outcome: &Outcome, state: &Headline) -> Reason {
-        use answer::Answer::{Put, Read, Stale};
+        use explanation::Explanation::{Put, Read, Stale};
         let decided = Some(outcome.decided);
         match &outcome.report {
             Report::Change(change)

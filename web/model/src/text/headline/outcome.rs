@@ -3,10 +3,10 @@
 use super::{COMMAND_MAX, ERROR_MAX, Sentences, Speaker, of_step, quotable, say};
 use crate::present::headline::{
     Headline, Report,
-    answer::{Answer, Found, Freshness, KeyChange},
     campaign::Campaign,
     change::{Bearing, Change, ChangeKind, Detail},
     effect::{Effect, Mismatch, WriteStatus},
+    explanation::{Explanation, Found, Freshness, KeyChange},
     failure::{Failure, unwrapped},
     offline::Offline,
     queue::{Blocker, Queued},
@@ -369,10 +369,10 @@ impl Speaker<'_> {
         }
     }
 
-    fn answer(&self, answer: &Answer) -> Sentences {
-        let (text, pictures) = (&self.words.outcome, self.words.pictures());
+    fn answer(&self, answer: &Explanation) -> Sentences {
+        let text = &self.words.outcome;
         match *answer {
-            Answer::Put { ref key, revision, change, lease, has_left_lease, ref on_disk } => {
+            Explanation::Put { ref key, revision, change, lease, has_left_lease, ref on_disk } => {
                 let key = &quotable(key, usize::MAX);
                 // at the very first put, a newcomer doesn't know what a revision is
                 let is_first = revision == FIRST_CHANGE;
@@ -387,31 +387,26 @@ impl Speaker<'_> {
                     KeyChange::Version(version) => text.updated(key, revision, version),
                     KeyChange::SameValue(version) => text.same_value(key, revision, version),
                 };
-                let more = match (self.claim.headline.watcher(), on_disk) {
-                    _ if has_left_lease => text.left_lease.into(),
-                    // it's why a watcher doesn't show the write
-                    (Some(watcher), _) => self.watcher(watcher).title,
-                    _ if lease.is_some() => text.leased.into(),
-                    // the tally only names the first three, and the others matter once some may lack it
-                    (_, Some(_)) if matches!(self.claim.headline, Headline::Leads { .. }) => {
-                        text.on_enough_disks.into()
-                    }
-                    (_, Some((_, members))) => text.on_disks(&names(pictures, members)),
-                    (_, None) => String::new(),
+                let more = if has_left_lease {
+                    text.left_lease.into()
+                } else {
+                    self.after_put(lease.is_some(), on_disk.as_ref().map(|(_, it)| &it[..]))
                 };
                 say(
                     if on_disk.is_some() { text.written } else { text.confirmed },
                     self.join([&change, &entry.unwrap_or_default(), &more]),
                 )
             }
-            Answer::Deleted { keys: 0, revision } => {
+            Explanation::Deleted { keys: 0, revision } => {
                 say(text.deleted(0), text.nothing_deleted(revision))
             }
-            Answer::Deleted { keys: 1, revision } => say(text.deleted(1), text.tombstone(revision)),
-            Answer::Deleted { keys, revision } => {
+            Explanation::Deleted { keys: 1, revision } => {
+                say(text.deleted(1), text.tombstone(revision))
+            }
+            Explanation::Deleted { keys, revision } => {
                 say(text.deleted(keys), text.tombstones(revision))
             }
-            Answer::Compacted { revision, changes, generations } => {
+            Explanation::Compacted { revision, changes, generations } => {
                 let generations =
                     if changes == 0 { String::new() } else { text.generations_gone(generations) };
                 say(
@@ -419,30 +414,46 @@ impl Speaker<'_> {
                     self.join([&text.changes_gone(changes), &generations, text.values_stay]),
                 )
             }
-            Answer::Read { member, ref found, freshness, names_revision_zero } => {
+            Explanation::Read { member, ref found, freshness, names_revision_zero } => {
                 let Sentences { title, reason } = self.read(member, found, freshness);
                 let zero = if names_revision_zero { text.revision_zero } else { "" };
                 say(title, self.join([zero, &reason]))
             }
-            Answer::Stale { member, revision, newest } => {
+            Explanation::Stale { member, revision, newest } => {
                 say(text.stale(member), text.stale_more(revision, newest))
             }
-            Answer::Txn { has_held, has_compares, ref mismatch, revision } => {
+            Explanation::Txn { has_held, has_compares, ref mismatch, revision } => {
                 self.txn(has_held, has_compares, mismatch.as_ref(), revision)
             }
 
-            Answer::Granted { ttl, .. } => say(text.granted(ttl), text.granted_more),
-            Answer::Revoked { keys } => say(text.revoked, text.revoked_more(keys)),
-            Answer::Renewed { ttl, .. } => say(text.renewed(ttl), text.renewed_more),
-            Answer::TimeLeft { left, ttl, .. } => {
+            Explanation::Granted { ttl, .. } => say(text.granted(ttl), text.granted_more),
+            Explanation::Revoked { keys } => say(text.revoked, text.revoked_more(keys)),
+            Explanation::Renewed { ttl, .. } => say(text.renewed(ttl), text.renewed_more),
+            Explanation::TimeLeft { left, ttl, .. } => {
                 say(text.time_left(left), text.time_left_more(ttl))
             }
-            Answer::Added { is_learner: true, .. } => say(text.added, text.added_learner),
-            Answer::Added { is_learner: false, .. } => say(text.added, text.added_voter),
-            Answer::Defragmented { member, before, after } => {
+            Explanation::Added { is_learner: true, .. } => say(text.added, text.added_learner),
+            Explanation::Added { is_learner: false, .. } => say(text.added, text.added_voter),
+            Explanation::Defragmented { member, before, after } => {
                 say(text.defragmented, text.defragmented_more(member, &size(before), &size(after)))
             }
-            Answer::Plain(kind) => say(text.plain(kind).0, text.plain(kind).1),
+            Explanation::Plain(kind) => say(text.plain(kind).0, text.plain(kind).1),
+        }
+    }
+
+    /// Returns the last sentence about a put. `on_disk` has the voters that make it safe.
+    fn after_put(&self, has_lease: bool, on_disk: Option<&[MachineId]>) -> String {
+        let text = &self.words.outcome;
+        match (self.claim.headline.watcher(), on_disk) {
+            // it's why a watcher doesn't show the write
+            (Some(watcher), _) => self.watcher(watcher).title,
+            _ if has_lease => text.leased.into(),
+            // the tally only names the first three, and the others matter once some may lack it
+            (_, Some(_)) if matches!(self.claim.headline, Headline::Leads { .. }) => {
+                text.on_enough_disks.into()
+            }
+            (_, Some(members)) => text.on_disks(&names(self.words.pictures(), members)),
+            (_, None) => String::new(),
         }
     }
 

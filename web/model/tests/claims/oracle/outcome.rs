@@ -22,9 +22,9 @@ use engine::{
 };
 use model::present::headline::{
     Claim, Headline, Outcome, Report,
-    answer::{Answer, Found, Freshness, KeyChange},
     campaign::Campaign,
     change::{Change, ChangeKind},
+    explanation::{Explanation, Found, Freshness, KeyChange},
     failure::Failure,
     offline::Offline,
     queue::Queued,
@@ -449,7 +449,7 @@ impl<'a> Sent<'a> {
         answers.filter_map(pick).next().ok_or("there's no such response")
     }
 
-    fn answered(&self, claim: &Claim, answer: &Answer) -> Verdict {
+    fn answered(&self, claim: &Claim, answer: &Explanation) -> Verdict {
         macro_rules! response {
             ($variant:ident) => {
                 self.response(|it| if let Response::$variant(it) = it { Some(it) } else { None })?
@@ -457,7 +457,7 @@ impl<'a> Sent<'a> {
         }
         ensure!(self.is_over());
         match *answer {
-            Answer::Put { revision, change, ref on_disk, .. } => {
+            Explanation::Put { revision, change, ref on_disk, .. } => {
                 ensure!(response!(Put).header.revision == revision);
                 self.key_change(revision, change)?;
                 if let Some((index, by)) = on_disk {
@@ -474,13 +474,13 @@ impl<'a> Sent<'a> {
                     return self::on_disk(self.timeline, self.act, revision, *index, by);
                 }
             }
-            Answer::Deleted { keys, revision } => {
+            Explanation::Deleted { keys, revision } => {
                 ensure!(
                     (response!(DeleteRange).deleted, response!(DeleteRange).header.revision)
                         == (keys, revision)
                 );
             }
-            Answer::Compacted { revision, changes, generations } => {
+            Explanation::Compacted { revision, changes, generations } => {
                 return self.compacted(
                     response!(Compact).header.member_id,
                     revision,
@@ -488,10 +488,10 @@ impl<'a> Sent<'a> {
                     generations,
                 );
             }
-            Answer::Read { member, ref found, freshness, .. } => {
+            Explanation::Read { member, ref found, freshness, .. } => {
                 return self.read(response!(Range), member, found, freshness);
             }
-            Answer::Stale { member, revision, newest } => {
+            Explanation::Stale { member, revision, newest } => {
                 let header = &response!(Range).header;
                 ensure!(
                     (header.revision, header.member_id) == (revision, self.world.member_at(member))
@@ -501,20 +501,20 @@ impl<'a> Sent<'a> {
                         && has_applied_before(self.timeline, self.act.moment, member, newest)
                 );
             }
-            Answer::Txn { has_held, .. } => ensure!(response!(Txn).succeeded == has_held),
-            Answer::Granted { lease, ttl } => {
+            Explanation::Txn { has_held, .. } => ensure!(response!(Txn).succeeded == has_held),
+            Explanation::Granted { lease, ttl } => {
                 ensure!((response!(LeaseGrant).id, response!(LeaseGrant).ttl) == (lease, ttl))
             }
-            Answer::Revoked { .. } => _ = response!(LeaseRevoke),
-            Answer::Renewed { ttl, .. } => ensure!(response!(LeaseKeepAlive).ttl == ttl),
-            Answer::TimeLeft { left, .. } => ensure!(response!(LeaseTimeToLive).ttl == left),
-            Answer::Added { is_learner, .. } => {
+            Explanation::Revoked { .. } => _ = response!(LeaseRevoke),
+            Explanation::Renewed { ttl, .. } => ensure!(response!(LeaseKeepAlive).ttl == ttl),
+            Explanation::TimeLeft { left, .. } => ensure!(response!(LeaseTimeToLive).ttl == left),
+            Explanation::Added { is_learner, .. } => {
                 ensure!(response!(MemberAdd).member.is_learner == is_learner)
             }
-            Answer::Defragmented { member, .. } => {
+            Explanation::Defragmented { member, .. } => {
                 ensure!(has_decided(self.timeline, self.act.moment, member, "DefragFinished"));
             }
-            Answer::Plain(_) => self.response(|_| Some(()))?,
+            Explanation::Plain(_) => self.response(|_| Some(()))?,
         }
         Ok(())
     }

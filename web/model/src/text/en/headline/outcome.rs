@@ -1,7 +1,7 @@
 //! What became of a request, a watcher or an election.
 
 use crate::present::headline::{
-    answer::Plain,
+    explanation::Plain,
     request::{Asked, ProgramState},
 };
 use account::steps::rounds::Declined;

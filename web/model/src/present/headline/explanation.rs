@@ -1,8 +1,9 @@
-//! What an answer means: what a request did to revisions, generations, leases and members.
+//! What an [`Answer`] means: what a request did to revisions, generations, leases and members.
 
 use super::{Situation, effect::Mismatch};
 use crate::state::lab::terminal::scrollback::LineKind;
 use account::{
+    answer::{Answer, Success},
     decisions::{command::Record, member::applied_entries},
     steps::{Step, StepKind},
     survey::{foremost_peer, leader},
@@ -13,7 +14,7 @@ use engine::{
         lease::LeaseId,
         mvcc::{KeyIndex, KeyValue},
         raft::Raft,
-        server::{DeleteRangeResponse, RangeRequest, RangeResponse, Request, Response, ResponseOp},
+        server::{RangeRequest, RangeResponse, Request, Response, ResponseOp},
     },
     lab::insight::why::answer::is_linearizable,
     sim::{Action, Machine, ReadMode, timeline::Act},
@@ -21,7 +22,7 @@ use engine::{
 use figures::read::entry::content::text;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Answer {
+pub enum Explanation {
     Put {
         key: String,
         revision: i64,
@@ -166,123 +167,137 @@ pub enum Plain {
     Other,
 }
 
-/// Reads a member's response to the request of a record.
-#[expect(clippy::too_many_lines, reason = "one table is easier to read than two halves")]
+/// Explains a member's response to the request of a record.
 pub(super) fn new(
     situation: &Situation,
     record: &Record,
     member: MachineId,
     response: &Response,
-) -> Answer {
+) -> Explanation {
     let (request, revision) = (record.act.action.request(), response.header().revision);
     let call = if let Action::Call { call, .. } = &record.act.action { Some(call) } else { None };
-    let answer = match response {
-        Response::Put(_) => put(situation, record, member, revision),
-        &Response::DeleteRange(DeleteRangeResponse { deleted, .. }) => {
-            Some(Answer::Deleted { keys: deleted, revision })
-        }
-        Response::Compact(_) => compacted(situation, record, member),
-        // `endpoint health` reads a key
-        Response::Range(_) if call.is_some_and(|call| call.how != Default::default()) => {
-            Some(Answer::Plain(Plain::Reported))
-        }
-        Response::Range(found) => read(situation, record, member, found),
-        Response::Txn(txn) => {
-            let revision = txn.responses.iter().any(is_write).then_some(revision);
-            let compares = if let Some(Request::Txn(it)) = request { &it.compare[..] } else { &[] };
-            let mismatch = if txn.succeeded {
-                None
-            } else {
-                record.txn_decisions(member).find_map(|it| Mismatch::new(it, compares))
-            };
-            Some(Answer::Txn {
-                has_held: txn.succeeded,
-                has_compares: !compares.is_empty(),
-                mismatch,
-                revision,
-            })
-        }
+    let plain = |kind| Some(Explanation::Plain(kind));
 
-        Response::LeaseGrant(lease) => Some(Answer::Granted { lease: lease.id, ttl: lease.ttl }),
-        Response::LeaseRevoke(_) if let Some(Request::LeaseRevoke(it)) = request => {
+    let success = match Answer::of_response(situation.world, request, response) {
+        // `endpoint health` reads a key
+        Answer::Found { .. } if call.is_some_and(|call| call.how != Default::default()) => {
+            return Explanation::Plain(Plain::Reported);
+        }
+        Answer::Found { .. } => {
+            return read(situation, record, member, response)
+                .unwrap_or(Explanation::Plain(Plain::Other));
+        }
+        Answer::Failure { .. } | Answer::Failed { .. } => {
+            return txn(record, member, response, false);
+        }
+        Answer::Ok(success) => success,
+    };
+    let explanation = match success {
+        Success::Held { .. } => Some(txn(record, member, response, true)),
+        Success::Written { revision } => put(situation, record, member, revision),
+        Success::Deleted(keys) => Some(Explanation::Deleted { keys, revision }),
+        Success::Compacted => compacted(situation, record, member),
+
+        Success::Lease { id, ttl } => Some(of_lease(response, id, ttl)),
+        Success::Leases(_) => plain(Plain::LeasesListed),
+        Success::Other(_) if let Some(Request::LeaseRevoke(it)) = request => {
             let all = situation.lab.steps().leases.revocations.iter();
             let mut own = all
                 .filter(|at| at.moment <= record.ended && (at.member, at.lease) == (member, it.id));
-            own.next_back().map(|it| Answer::Revoked { keys: it.keys })
+            own.next_back().map(|it| Explanation::Revoked { keys: it.keys })
         }
-        Response::LeaseKeepAlive(lease) if lease.ttl <= 0 => Some(Answer::Plain(Plain::LeaseGone)),
-        Response::LeaseKeepAlive(lease) => {
-            Some(Answer::Renewed { lease: lease.id, ttl: lease.ttl })
-        }
-        Response::LeaseTimeToLive(lease) if lease.granted_ttl == 0 => {
-            Some(Answer::Plain(Plain::LeaseGone))
-        }
-        Response::LeaseTimeToLive(lease) => {
-            Some(Answer::TimeLeft { lease: lease.id, left: lease.ttl, ttl: lease.granted_ttl })
-        }
-        Response::LeaseLeases(_) => Some(Answer::Plain(Plain::LeasesListed)),
 
-        Response::MemberAdd(added) => Some(Answer::Added {
-            member: added.member.machine(),
-            is_learner: added.member.is_learner,
-        }),
-        Response::MemberRemove(_) => Some(Answer::Plain(Plain::Removed)),
-        Response::MemberPromote(_) => Some(Answer::Plain(Plain::Promoted)),
-        Response::MemberUpdate(_) => Some(Answer::Plain(Plain::Updated)),
-        Response::MemberList(_) => Some(Answer::Plain(Plain::MembersListed)),
-        Response::MoveLeader(_) => {
+        Success::Added(_) if let Response::MemberAdd(added) = response => {
+            Some(Explanation::Added {
+                member: added.member.machine(),
+                is_learner: added.member.is_learner,
+            })
+        }
+        Success::Moved => {
             let leader = situation.world.member_at(member);
             let stays = matches!(request, Some(Request::MoveLeader(it)) if it.target_id == leader);
-            Some(Answer::Plain(if stays { Plain::LeaderStayed } else { Plain::LeaderMoved }))
+            plain(if stays { Plain::LeaderStayed } else { Plain::LeaderMoved })
         }
-
-        Response::Defragment(_) => steps_of(situation, record, member).find_map(|step| {
+        Success::Defragmented => steps_of(situation, record, member).find_map(|step| {
             let StepKind::Defragmented { old_size, size } = step.kind else { return None };
-            Some(Answer::Defragmented { member, before: old_size, after: size })
+            Some(Explanation::Defragmented { member, before: old_size, after: size })
         }),
-        Response::Status(_) | Response::Health(_) => Some(Answer::Plain(Plain::Reported)),
-        Response::Hash(_) | Response::HashKV(_) => Some(Answer::Plain(Plain::Hashed)),
-        Response::Snapshot(_) => Some(Answer::Plain(Plain::Saved)),
-        Response::Alarm(_) if call.is_some_and(|call| call.disarms) => {
-            Some(Answer::Plain(Plain::AlarmsChanged))
+        Success::Saved(_) => plain(Plain::Saved),
+        Success::Status { .. } => plain(Plain::Reported),
+        Success::Hash(_) => plain(Plain::Hashed),
+        Success::Other(_) if call.is_some_and(|call| call.disarms) => plain(Plain::AlarmsChanged),
+        Success::Added(_) | Success::Members(_) | Success::Events { .. } | Success::Other(_) => {
+            request.and_then(of_request).and_then(plain)
         }
-        Response::Alarm(_) | Response::Downgrade(_) => {
-            request.and_then(by_action).map(Answer::Plain)
-        }
-
-        Response::AuthEnable(_) => Some(Answer::Plain(Plain::AuthEnabled)),
-        Response::AuthDisable(_) => Some(Answer::Plain(Plain::AuthDisabled)),
-        Response::Authenticate(_) => Some(Answer::Plain(Plain::LoggedIn)),
-        Response::AuthUserAdd(_)
-        | Response::AuthUserDelete(_)
-        | Response::AuthUserChangePassword(_)
-        | Response::AuthUserGrantRole(_)
-        | Response::AuthUserRevokeRole(_)
-        | Response::AuthRoleAdd(_)
-        | Response::AuthRoleDelete(_)
-        | Response::AuthRoleGrantPermission(_)
-        | Response::AuthRoleRevokePermission(_) => Some(Answer::Plain(Plain::AuthChanged)),
-        Response::AuthStatus(_)
-        | Response::AuthUserGet(_)
-        | Response::AuthUserList(_)
-        | Response::AuthRoleGet(_)
-        | Response::AuthRoleList(_) => Some(Answer::Plain(Plain::AuthRead)),
-        // a watcher has a report of its own, and no client sends a checkpoint
-        Response::Watch(_) | Response::LeaseCheckpoint(_) | Response::LeaseRevoke(_) => None,
     };
-    answer.unwrap_or(Answer::Plain(Plain::Other))
+    explanation.unwrap_or(Explanation::Plain(Plain::Other))
 }
 
-/// Returns what a request has done whose `action` field chooses between several things.
-fn by_action(request: &Request) -> Option<Plain> {
-    let (action, answers) = if let Request::Alarm(alarm) = request {
-        (alarm.action, [Plain::AlarmsListed, Plain::Other, Plain::AlarmsChanged])
-    } else if let Request::Downgrade(downgrade) = request {
-        (downgrade.action, [Plain::DowngradeValid, Plain::Downgrade, Plain::DowngradeCancelled])
+fn txn(record: &Record, member: MachineId, response: &Response, has_held: bool) -> Explanation {
+    let has_written = matches!(response, Response::Txn(txn) if txn.responses.iter().any(is_write));
+    let compares = if let Some(Request::Txn(it)) = record.act.action.request() {
+        &it.compare[..]
     } else {
-        return None;
+        &[]
     };
-    answers.get(usize::try_from(action).ok()?).copied()
+    let mut mismatches = record.txn_decisions(member).filter_map(|it| Mismatch::new(it, compares));
+    Explanation::Txn {
+        has_held,
+        has_compares: !compares.is_empty(),
+        mismatch: if has_held { None } else { mismatches.next() },
+        revision: has_written.then_some(response.header().revision),
+    }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "only three responses name a lease")]
+fn of_lease(response: &Response, lease: LeaseId, ttl: i64) -> Explanation {
+    match response {
+        Response::LeaseGrant(_) => Explanation::Granted { lease, ttl },
+        Response::LeaseTimeToLive(it) if it.granted_ttl > 0 => {
+            Explanation::TimeLeft { lease, left: ttl, ttl: it.granted_ttl }
+        }
+        _ if ttl <= 0 => Explanation::Plain(Plain::LeaseGone),
+        _ => Explanation::Renewed { lease, ttl },
+    }
+}
+
+/// Returns the sentence for a request whose answer only says that it has been done.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other request has the general sentence")]
+fn of_request(request: &Request) -> Option<Plain> {
+    use Request::*;
+    let by_action = |action, all: [Plain; 3]| all.get(usize::try_from(action).ok()?).copied();
+    Some(match request {
+        MemberRemove(_) => Plain::Removed,
+        MemberPromote(_) => Plain::Promoted,
+        MemberUpdate(_) => Plain::Updated,
+        MemberList(_) => Plain::MembersListed,
+        Health(_) => Plain::Reported,
+        Hash(_) => Plain::Hashed,
+        Alarm(it) => {
+            by_action(it.action, [Plain::AlarmsListed, Plain::Other, Plain::AlarmsChanged])?
+        }
+        Downgrade(it) => by_action(
+            it.action,
+            [Plain::DowngradeValid, Plain::Downgrade, Plain::DowngradeCancelled],
+        )?,
+
+        AuthEnable(_) => Plain::AuthEnabled,
+        AuthDisable(_) => Plain::AuthDisabled,
+        Authenticate(_) => Plain::LoggedIn,
+        AuthUserAdd(_)
+        | AuthUserDelete(_)
+        | AuthUserChangePassword(_)
+        | AuthUserGrantRole(_)
+        | AuthUserRevokeRole(_)
+        | AuthRoleAdd(_)
+        | AuthRoleDelete(_)
+        | AuthRoleGrantPermission(_)
+        | AuthRoleRevokePermission(_) => Plain::AuthChanged,
+        AuthStatus(_) | AuthUserGet(_) | AuthUserList(_) | AuthRoleGet(_) | AuthRoleList(_) => {
+            Plain::AuthRead
+        }
+        _ => return None,
+    })
 }
 
 /// Returns a member's steps while a command ran.
@@ -305,7 +320,12 @@ fn is_write(response: &ResponseOp) -> bool {
     }
 }
 
-fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> Option<Answer> {
+fn put(
+    situation: &Situation,
+    record: &Record,
+    member: MachineId,
+    made: i64,
+) -> Option<Explanation> {
     let Request::Put(put) = record.act.action.request()? else { return None };
     let change = match record.key_put(member, made)? {
         (1, 1) => KeyChange::Created,
@@ -325,7 +345,7 @@ fn put(situation: &Situation, record: &Record, member: MachineId, made: i64) -> 
     };
 
     let key = text(&put.key, KEY_MAX);
-    Some(Answer::Put {
+    Some(Explanation::Put {
         key,
         revision: made,
         change,
@@ -368,7 +388,7 @@ pub(super) fn on_disk(situation: &Situation, revision: i64) -> Option<(Index, Ve
 }
 
 /// Compacts a copy of the key index, as the member had it just before.
-fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Option<Answer> {
+fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Option<Explanation> {
     let Request::Compact(compaction) = record.act.action.request()? else { return None };
     let revision = compaction.revision;
     let moment = steps_of(situation, record, member)
@@ -395,7 +415,7 @@ fn compacted(situation: &Situation, record: &Record, member: MachineId) -> Optio
         changes += count(old) - count(&new);
         generations += old.generation_count() - new.generation_count();
     }
-    Some(Answer::Compacted { revision, changes, generations })
+    Some(Explanation::Compacted { revision, changes, generations })
 }
 
 /// Returns true if the leader confirms itself with a majority before this request is answered.
@@ -418,10 +438,13 @@ fn read(
     situation: &Situation,
     record: &Record,
     member: MachineId,
-    response: &RangeResponse,
-) -> Option<Answer> {
-    let request = record.act.action.request()?;
-    let Request::Range(range) = request else { return None };
+    response: &Response,
+) -> Option<Explanation> {
+    let (Request::Range(range), Response::Range(response)) =
+        (record.act.action.request()?, response)
+    else {
+        return None;
+    };
     let revision = response.header.revision;
     // a forwarded read is answered from the leader's store, but restored machines can share an ID
     let (world, id) = (situation.world, response.header.member_id);
@@ -437,7 +460,7 @@ fn read(
         let then = situation.timeline.world_at(record.act.moment);
         let newest = foremost_peer(&then, member).map_or(0, |it| it.store().revision());
         if revision < newest && situation.is_sound() {
-            return Some(Answer::Stale { member, revision, newest });
+            return Some(Explanation::Stale { member, revision, newest });
         }
         if range.serializable {
             Freshness::Serializable { revision }
@@ -446,7 +469,12 @@ fn read(
         }
     };
     let names_revision_zero = range.revision == 0 && has_typed_revision(situation, record.act);
-    Some(Answer::Read { member, found: found(range, response), freshness, names_revision_zero })
+    Some(Explanation::Read {
+        member,
+        found: found(range, response),
+        freshness,
+        names_revision_zero,
+    })
 }
 
 /// Returns true if an action's line has `--rev` with 0 or less. etcdctl sends the same request

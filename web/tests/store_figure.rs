@@ -131,7 +131,7 @@ fn a_lease_runs_out_once_its_client_is_paused() {
     );
     let alive = end(&kept, "");
     assert!(says(&alive, EN.store.renews[0]));
-    assert!(says(&alive, &EN.store.lease_short(4)) || says(&alive, &EN.store.lease_short(5)));
+    assert!(says(&alive, &EN.store.lease_named(4)) || says(&alive, &EN.store.lease_named(5)));
 
     let expired = end(&format!("{kept}; pause c4; run 7s"), "");
     assert!(says(&expired, "paused"));

@@ -168,6 +168,7 @@ fn kinds(path: &Path) -> Vec<&'static str> {
         StepKind::Confirmed { .. } => "confirmed",
         StepKind::Answered { .. } => "answered",
         StepKind::Known { .. } => "known",
+        StepKind::Applied { .. } => "applied",
         StepKind::Served { .. } => "served",
         StepKind::Replied { .. } => "replied",
         StepKind::Trusted { .. } => "trusted",
@@ -214,12 +215,12 @@ fn each_read_mode_has_its_own_steps() {
         let get = format!("get a --endpoints={follower}");
         kinds(&path(&format!("run until leader\nrun 1s\nreads {mode}\nput a 1\n{get}")))
     };
-    let log = ["arrived", "proposed", "appended", "committed", "served", "replied"];
+    let log = ["arrived", "proposed", "appended", "committed", "applied", "served", "replied"];
     assert_eq!(way("log"), log);
     let lease = ["arrived", "asked", "forwarded", "trusted", "answered", "known", "served"];
     assert_eq!(way("lease")[..7], lease);
     let forward = way("forward");
-    assert_eq!(forward[..4], ["arrived", "passed on", "asked", "noted"]);
+    assert_eq!(forward[..5], ["arrived", "other", "passed on", "asked", "noted"]);
     let end = ["confirmed", "known", "served", "handed back", "replied"];
     assert_eq!(forward[forward.len() - 5..], end);
 }
@@ -244,7 +245,8 @@ fn a_read_through_the_log_is_not_taken_for_another_request_that_waits_beside_it(
         })
     };
     let reads: Vec<Path> = begun(&timeline).take(2).map(|id| follow(&timeline, id)).collect();
-    let way = ["arrived", "other", "proposed", "appended", "committed", "served", "replied"];
+    let way =
+        ["arrived", "other", "proposed", "appended", "committed", "applied", "served", "replied"];
     reads.iter().for_each(|read| assert_eq!(kinds(read), way, "{read:#?}"));
     assert_eq!(served(&reads[0]), served(&reads[1]).map(|index| index + 1));
 }

@@ -7,7 +7,7 @@
 use super::{Discard, StepKind, reader::Findings};
 use crate::decisions::member::applied_entries;
 use engine::{
-    base::{ClientId, Index, MachineId, NOWHERE, RequestId},
+    base::{ClientId, Index, MachineId, NONE, NOWHERE, RequestId},
     etcd::{
         raft::{
             self,
@@ -15,7 +15,7 @@ use engine::{
         },
         server::{
             self, Request,
-            trace::{Database, Forward, Fsync, Read},
+            trace::{Database, Forward, Fsync, Leader, Read},
         },
     },
     lab::{
@@ -40,6 +40,8 @@ pub(super) struct RequestReader {
     /// Its entry, until that member has it in its WAL, and then in its database.
     unsynced: Option<Index>,
     unflushed: Option<Index>,
+    /// The members that know a leader. A candidate drops a question for the read index without a word.
+    led: BTreeSet<MachineId>,
     /// The open requests that belong to no command, so that no command's end reports them.
     bare: BTreeSet<(ClientId, RequestId)>,
 }
@@ -74,6 +76,7 @@ impl RequestReader {
         found: &mut Findings,
     ) {
         for trace in &moment.traces {
+            self.read_leader(trace);
             found.extend(self.read_client(trace).or_else(|| self.read_disk(trace)));
         }
 
@@ -84,13 +87,27 @@ impl RequestReader {
             if is_proposed && self.is_brief {
                 found.push((self.member, StepKind::Proposed));
             }
-            let Some((member, kind)) = told(&step.what, steps, moment) else { continue };
+            let Some((member, mut kind)) = told(&step.what, steps, moment) else { continue };
             match kind {
+                StepKind::AsksReadIndex if !self.led.contains(&member) => kind = StepKind::NoLeader,
                 StepKind::Appended { index } => self.unsynced = Some(index),
                 StepKind::Applied { index, .. } => self.unflushed = Some(index),
                 _ => {}
             }
             found.push((member, kind));
+        }
+    }
+
+    fn read_leader(&mut self, trace: &Trace) {
+        match trace.server() {
+            Some(
+                server::Trace::Boot(_)
+                | server::Trace::Leader(Leader::LeaderChanged { lead: NONE, .. }),
+            ) => _ = self.led.remove(&trace.member),
+            Some(server::Trace::Leader(Leader::LeaderChanged { .. })) => {
+                _ = self.led.insert(trace.member)
+            }
+            _ => {}
         }
     }
 
@@ -168,7 +185,7 @@ fn told(step: &path::StepKind, all: &[PathStep], moment: &Moment) -> Option<(Mac
             (member, StepKind::Applied { index, revision: applied(index)?.made })
         }
 
-        // a leader, or a member that knows none, decides about its question at once
+        // a leader decides about its own question at once
         Path::Asked { member, .. } if all.last().is_some_and(|last| last.what == *step) => {
             (member, StepKind::AsksReadIndex)
         }

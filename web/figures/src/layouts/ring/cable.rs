@@ -9,8 +9,8 @@ use super::{
 use crate::{
     read::Row,
     scene::{
-        Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring, Scene, Shape,
-        Style,
+        CubicBezier, Element, ElementKind, Em, HandleId, Hue, Point, PointF, Polyline, Rect, Ring,
+        Scene, Shape, Style,
     },
     widgets::ClientFigure,
 };
@@ -117,6 +117,15 @@ impl Drawing<'_> {
         self.rows.rows.iter().find(has_yours).map(|row| row.member.id)
     }
 
+    /// Returns true if a line that belongs to a member passes no other one.
+    pub(super) fn is_clear(&self, line: &Polyline, own: &Seat) -> bool {
+        let mut others = self.layout.seats.iter().filter(|seat| seat.member != own.member);
+        others.all(|seat| {
+            let obstacle = self.layout.extent(seat).expand(self.theme.margin);
+            !line.segments().any(|(from, to)| obstacle.intersects_segment(from, to))
+        })
+    }
+
     /// Returns the way of your requests.
     pub(super) fn cable(&self, seat: &Seat) -> Polyline {
         let (theme, socket) = (&self.theme, self.socket(seat));
@@ -148,6 +157,14 @@ impl Drawing<'_> {
             return Polyline(corners.chain([socket]).map(PointF::from).collect());
         }
 
+        let curve = CubicBezier::via_x(prompt, prompt.x.midpoint(socket.x), socket).flattened();
+        if prompt.y < bottom
+            && socket.x - prompt.x >= theme.px(BEND_WIDTH)
+            && self.is_clear(&curve, seat)
+        {
+            return curve;
+        }
+
         let bend_x = (socket.x - theme.px(BEND_WIDTH)).max(elbow_x);
         let others = self.layout.seats.iter().filter(|other| other.member != seat.member);
         let obstacles =
@@ -173,10 +190,10 @@ impl Drawing<'_> {
         if (prompt.y - socket.y).abs() < theme.margin {
             lanes.insert(0, prompt.y);
         }
-        let is_clear = |route: &Polyline| {
-            let mut across = route.segments().filter(|(_, to)| to.x > f64::from(elbow_x));
-            across.all(|(from, to)| !obstacles.iter().any(|it| it.intersects_segment(from, to)))
-        };
-        lanes.into_iter().map(route).find(is_clear).unwrap_or_else(|| route(socket.y))
+        lanes
+            .into_iter()
+            .map(route)
+            .find(|it| self.is_clear(it, seat))
+            .unwrap_or_else(|| route(socket.y))
     }
 }

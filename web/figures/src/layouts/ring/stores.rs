@@ -2,7 +2,7 @@
 
 use super::{Drawing, seating::Outward, space::Room};
 use crate::{
-    scene::{Element, Em, Point, PointF, Polyline, Ring, Scene, Style},
+    scene::{CubicBezier, Element, Em, Point, PointF, Polyline, Ring, Scene, Style},
     widgets::store::{Store, StoreFrames, StoreLabels},
 };
 use engine::base::MachineId;
@@ -43,6 +43,16 @@ impl<'a> Drawing<'a> {
             .seats
             .iter()
             .filter(|it| it.outward == seat.outward && it.center.y > seat.center.y);
+
+        // where nothing is in its way, it curves to the same drum in the store's title
+        let icon = Point { x: store.card.left + theme.button_height, y: store.card.top };
+        let curve = CubicBezier::vertical(card.drum.center_bottom(), icon).flattened();
+        let is_outside = seat.outward == Outward::Left
+            || layout.sheets.len() > 1 && lower.clone().next().is_none();
+        if is_outside && self.is_clear(&curve, seat) {
+            return Some(curve);
+        }
+
         // their notes may be wider than they are
         let clearance = if seat.outward == Outward::Right { NOTE_OVERHANG } else { Em(0.0) };
         let lower = lower.map(|it| layout.extent(it).expand(theme.margin + theme.px(clearance)));

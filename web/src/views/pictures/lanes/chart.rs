@@ -15,7 +15,7 @@ use model::text::Words;
 const NAME_WIDTH: Em = Em(3.7);
 const NARROW_NAME_WIDTH: Em = Em(2.5);
 /// A client's name may take this much of the width.
-const MAX_NAME_PERCENT: i32 = 28;
+const MAX_NAME_PERCENT: i32 = 34;
 const WIDE_STAGE: Em = Em(46.0);
 /// What it costs a label to cross a line, compared with taking the next spot in its list.
 pub const STRONG_LINE: usize = 1000;

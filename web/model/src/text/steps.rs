@@ -59,8 +59,8 @@ impl Words {
             Behind { index } => text.behind(member, index),
             Served { index } => text.served(member, index),
             ServedLocally => text.served_locally(member),
-            Answered { client } => text.answered(client),
-            Failed { client } => text.failed(client),
+            Answered { client } => titled_for_you(client, text.answered(client), text.your_answer),
+            Failed { client } => titled_for_you(client, text.failed(client), text.your_error),
 
             HeartbeatLost => text.heartbeat_lost(member),
             Silence { is_leader_down: true } => text.timers_run(),
@@ -106,7 +106,10 @@ impl Words {
             Notified { client, has_caught_up: false } => {
                 to_you(client, text.notified(member, client), text.yours_notified(member))
             }
-            Received { client } => to_you(client, text.received(member, client), text.you_received),
+            Received { client } => {
+                let told = to_you(client, text.received(member, client), text.you_received);
+                titled_for_you(client, told, text.you_have_it)
+            }
             WatcherCancelled { client, compact_revision } => {
                 let told = text.watcher_cancelled(client, compact_revision);
                 to_you(client, told, text.yours_cancelled)
@@ -179,6 +182,14 @@ impl Words {
 fn to_you(client: ClientId, mut words: [String; 3], headline: impl Into<String>) -> [String; 3] {
     if client == TERMINAL {
         words[1] = headline.into();
+    }
+    words
+}
+
+/// Gives a step of your own client another title. The others' name theirs, or they'd pass for yours.
+fn titled_for_you(client: ClientId, mut words: [String; 3], title: &str) -> [String; 3] {
+    if client == TERMINAL {
+        words[0] = title.into();
     }
     words
 }

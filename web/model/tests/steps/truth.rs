@@ -531,6 +531,16 @@ fn what_only_repeats_itself_is_one_step() {
 }
 
 #[test]
+fn the_trail_names_the_client_of_an_answer_unless_it_is_yours() {
+    for (lines, title) in [("get a", "answer"), ("request c2 get a; run 1s", "c2’s answer")] {
+        let lab = scripted_run(lines);
+        let mut steps = lab.steps().all().iter();
+        let answer = steps.rfind(|step| matches!(step.kind, StepKind::Answered { .. }));
+        assert_eq!(Words::EN.step_title(answer.expect("an answer")), title);
+    }
+}
+
+#[test]
 fn a_step_is_told_as_it_is_for_its_member() {
     let lone = "cluster 1 --seed=7; run until leader; put a 1; crash n1; restart n1; run 3s";
     for (lines, expected, false_ones) in [

@@ -155,11 +155,13 @@ words! {
             "{member} reads", "{member} reads its own store at once.",
             "It asks no other member, so the answer may be old."];
         answered(client: ClientId): [
-            "answer", "c{client}’s command has finished.",
+            "c{client}’s answer", "c{client}’s command has finished.",
             "It’s no longer waiting for the cluster."];
         failed(client: ClientId): [
-            "error", "c{client}’s command has ended with an error.",
+            "c{client}’s error", "c{client}’s command has ended with an error.",
             "If a write has timed out, it may still be committed."];
+        your_answer: "answer";
+        your_error: "error";
 
         // Who leads.
         heartbeat_lost(member: MachineId): [
@@ -307,6 +309,7 @@ words! {
         yours_unsynced: "Your watcher starts in the past.";
         sends_you_missed(member: MachineId): "{member} sends you what you’ve missed.";
         yours_notified(member: MachineId): "{member} tells your watcher of a change.";
+        you_have_it: "you have it";
         you_received: "The changes reach you.";
         yours_cancelled: "Your watcher was cancelled.";
         watch_lost(member: MachineId, client: ClientId): [

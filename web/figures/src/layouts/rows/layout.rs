@@ -257,7 +257,7 @@ impl Layout {
         let last = self.rows.iter().rfind(|row| row.sheet == above)?;
         let next = self.sheets.get(above + 1)?;
         // a note at the edge of the upper card mustn't hide it
-        Some(Rect { top: last.card.bottom.midpoint(last.whole.bottom), bottom: next.top, ..*next })
+        Some(Rect { top: last.whole.bottom, bottom: next.top, ..*next })
     }
 }
 

@@ -101,17 +101,12 @@ impl Store<'_, '_> {
                 line.with_x_of(past),
                 Anchor::Middle,
             );
-            let at_wall = Rect { right: past.right - theme.gap, ..line }.align(
-                label.rect.width(),
-                label.rect.height(),
-                Anchor::End,
-            );
-            let centered = Some(label.rect).filter(|rect| rect.right <= past.right);
-            let at_start = line.align(label.rect.width(), label.rect.height(), Anchor::Start);
-            let places = centered
-                .into_iter()
-                .chain([at_wall, at_start])
-                .filter(|rect| rect.right <= past.right);
+            let at = |frame: Rect, end| frame.align(label.rect.width(), label.rect.height(), end);
+            let band = line.with_x_of(past);
+            let at_wall = at(band.shrink_x(theme.gap), Anchor::End);
+            // below the keys' names, it could be taken for one of them, so that comes last
+            let places = [label.rect, at_wall, at(band, Anchor::Start), at(line, Anchor::Start)];
+            let places = places.into_iter().filter(|rect| rect.right <= past.right);
             frames.space.place(scene, label.aliases(["removed by the compaction".into()]), places);
         }
 

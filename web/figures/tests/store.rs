@@ -1,4 +1,4 @@
-//! A store's folds open on a click, and a read marks what it has returned.
+//! A store's folds, and the marks of its readers and watchers.
 
 use crate::run::Run;
 use engine::{
@@ -8,7 +8,7 @@ use engine::{
 use figures::{
     gesture::Gesture,
     options::{HandleOptions, HandleVisibility, Options},
-    scene::{ElementKind, Hue, Scene, Theme},
+    scene::{ElementKind, Hue, Scene, StorePart, Theme},
     text::Groups,
 };
 use std::collections::BTreeSet;
@@ -72,4 +72,24 @@ fn a_read_of_a_range_marks_each_key_that_it_has_returned() {
         let scene = run.draw(&figure, LAPTOP, &options()).scene;
         assert_eq!(changes(&scene, Some(Hue::You)), [2, 4].into(), "{view:?}");
     }
+}
+
+#[test]
+fn a_watcher_at_the_oldest_revision_stands_beside_the_wall() {
+    let mut run = Run::new(Scenario::new(3, 1));
+    run.play("put pet cat; put pet dog; put pet fox; compaction 3; run 300ms");
+    run.play("watch pet --rev=3 --endpoints=leader");
+
+    let scene =
+        run.draw(&Figure { view: View::Ring, ..Figure::default() }, LAPTOP, &options()).scene;
+    let rect = |is_wanted: fn(&StorePart) -> bool| {
+        let mut elements = scene.elements.iter();
+        let found =
+            elements.find(|it| matches!(&it.id.kind, ElementKind::Store(it) if is_wanted(it)));
+        found.expect("it's drawn").rect
+    };
+    let wall = rect(|it| matches!(it, StorePart::Wall));
+    let stem = rect(|it| matches!(it, StorePart::Stem(Some(_))));
+    let gap = stem.left - wall.right;
+    assert!((1..wall.height()).contains(&gap), "{gap} px between them");
 }

@@ -65,7 +65,10 @@ impl Store<'_, '_> {
                 watcher_flag(painter, view.member, cursor, &Vec::from_iter(&keys.histories), state);
 
             let y = key.map_or(frames.body.bottom, |key| frames.line(key).bottom - theme.gap);
-            let top = Point { x: frames.scale.start_of(sent.unwrap_or(cursor.next)), y };
+            let next = sent.unwrap_or(cursor.next);
+            // on the wall, it would look as if it held the compaction back
+            let aside = if next == keys.compacted { theme.padding } else { 0 };
+            let top = Point { x: frames.scale.start_of(next) + aside, y };
             if flag.hang(painter, scene, &mut frames.space, top, rest).is_some() {
                 hidden -= 1;
             }

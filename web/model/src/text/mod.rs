@@ -1,5 +1,5 @@
-//! The words of the page, in one place per language. English declares them ([`words`]). It's
-//! compiled in, and a [`translation`] is loaded when a visitor chooses it.
+//! The words of the page, in one place per language. English declares them ([`figures::words!`]).
+//! It's compiled in, and a [`figures::text::translation`] is loaded when a visitor chooses it.
 //!
 //! The terminal's output and the errors about damaged files come from the engine, where each is a
 //! `text!` in the code. `zh/phrases.txt` translates those.
@@ -7,8 +7,8 @@
 //! # Adding a word of the page
 //!
 //! Declare it in its group's file in `text/en/`. A test then asks for its line in the same group's
-//! file in `text/zh/`. `cargo run --example words` prints all words in that form. `text/words.rs`
-//! says how to declare a new group.
+//! file in `text/zh/`. `cargo run --example words` prints all words in that form. The header
+//! of [`figures::text::words`] says how to declare a new group.
 
 mod en;
 pub mod headline;

@@ -96,8 +96,11 @@ impl HandleBuilder<'_> {
     }
 }
 
-/// A button's name has to have the words that it shows, for those who say them aloud.
+/// A button's name has to have the words that it shows, and then its hint, for those who say them aloud.
 fn button(element: &Element, name: &str) -> Control {
     let shown = Vec::from_iter(element.texts()).join(" ");
-    Control::Button(if name.contains(&shown) { name.into() } else { format!("{shown} · {name}") })
+    let mut parts = vec![shown.as_str(), &element.hint, name];
+    parts.retain(|it| !it.is_empty());
+    parts.dedup();
+    Control::Button(parts.join(" · "))
 }

@@ -24,7 +24,7 @@
 //! - **Nothing covers a control.** Notices are part of the page's flow.
 //! - **Every view uses one grid and one unit.** `views/page/mod.rs` describes both.
 //! - **A picture leaves things out before its font gets smaller.** It reads only a bounded part of
-//!   a member, however large that is. For long histories, `present/pictures/closeup/wal_index.rs`
+//!   a member, however large that is. For long histories, `web/figures/src/read/closeup/wal_index.rs`
 //!   and `present/tools/journal_index.rs` remember what they've found.
 //! - **An element keeps its identity while it moves.** `views/pictures/mod.rs` says how pictures
 //!   are drawn.

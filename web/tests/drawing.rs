@@ -55,7 +55,7 @@ pub fn of_state(words: Words, state: &State, room: Room, has_handles: bool) -> P
         present::stage::options(words.pictures(), Theme::estimated(), state, &figure, room);
     options.handles.take_if(|_| !has_handles);
     let frame = frame(state.lab.timeline());
-    stage::picture_with(words, state, &frame, room, &options, &mut Disks::default())
+    stage::picture_with(state, &frame, room, &options, &mut Disks::default())
 }
 
 fn draw(

@@ -1,6 +1,6 @@
 //! The parts that a lesson leaves out of a picture, because its text hasn't introduced them.
 
-use crate::read::{staging::CardId, store::KEYS};
+use crate::read::{staging::MemberPart, store::KEYS};
 use account::steps::StepKind;
 use engine::{
     base::{ClientId, MachineId, Term},
@@ -14,15 +14,15 @@ pub struct Omitted {
     /// The columns still line up. The mark of the applied entries goes too, because it's an index.
     pub indexes: bool,
     pub revisions: bool,
-    /// The small sheets below a close-up, and the bytes of the WAL. In the rows and the ring, all
-    /// that isn't about a request or an entry.
+    /// The links to a close-up's other layers. In the rows and the ring, all that isn't about a
+    /// request or an entry.
     pub details: bool,
     /// The picture has nothing but one member's store.
     pub lone_store: Option<LoneStore>,
     /// The picture is one that only lessons have.
     pub diagram: Option<Diagram>,
-    /// One bit for each [`CardId`].
-    cards: u8,
+    /// One bit for each [`MemberPart`].
+    member_parts: u8,
     /// The members' stores, and their logs, in the ring and in the rows.
     pub store: bool,
     pub log: bool,
@@ -54,17 +54,17 @@ impl Omitted {
     }
 
     fn of_parts(parts: &[PicturePart]) -> Omitted {
-        let cards = [
-            (PicturePart::Requests, CardId::Requests),
-            (PicturePart::Log, CardId::Log),
-            (PicturePart::Wal, CardId::Wal),
-            (PicturePart::Watchers, CardId::Watchers),
-            (PicturePart::Leases, CardId::Leases),
-            (PicturePart::KeyIndex, CardId::Keys),
-            (PicturePart::Batch, CardId::Batch),
-            (PicturePart::Database, CardId::Database),
+        let member_parts = [
+            (PicturePart::Requests, MemberPart::Requests),
+            (PicturePart::Log, MemberPart::Log),
+            (PicturePart::Wal, MemberPart::Wal),
+            (PicturePart::Watchers, MemberPart::Watchers),
+            (PicturePart::Leases, MemberPart::Leases),
+            (PicturePart::KeyIndex, MemberPart::Keys),
+            (PicturePart::Batch, MemberPart::Batch),
+            (PicturePart::Database, MemberPart::Database),
         ];
-        let cards = cards.into_iter().filter(|(part, _)| parts.contains(part));
+        let member_parts = member_parts.into_iter().filter(|(part, _)| parts.contains(part));
         let store = parts.contains(&PicturePart::Store);
         Omitted {
             store,
@@ -74,7 +74,7 @@ impl Omitted {
             indexes: parts.contains(&PicturePart::Indexes),
             revisions: store || parts.contains(&PicturePart::Revisions),
             details: parts.contains(&PicturePart::Details),
-            cards: cards.map(|(_, card_id)| 1 << card_id as u8).sum(),
+            member_parts: member_parts.map(|(_, part)| 1 << part as u8).sum(),
             ..Omitted::default()
         }
     }
@@ -102,6 +102,10 @@ impl Omitted {
         Omitted { members: Some(bit(member.0)), ..self }
     }
 
+    pub fn without_stores(self) -> Omitted {
+        Omitted { store: true, revisions: true, ..self }
+    }
+
     /// Returns the term that lends a term its colour.
     pub fn color_of(self, term: Term) -> Term {
         let Some(first) = self.first_term else { return term };
@@ -113,13 +117,8 @@ impl Omitted {
         self.terms || Some(term) <= self.first_term
     }
 
-    /// Returns true if a member's inside has so few cards that their contents lie on its memory and its disk.
-    pub fn is_bare(self) -> bool {
-        [CardId::Requests, CardId::Log, CardId::Batch].into_iter().all(|it| self.card(it))
-    }
-
-    pub fn card(self, card_id: CardId) -> bool {
-        self.cards & 1 << card_id as u8 != 0
+    pub fn part(self, part: MemberPart) -> bool {
+        self.member_parts & 1 << part as u8 != 0
     }
 
     /// Returns true if a step is named after something that's left out.
@@ -129,8 +128,8 @@ impl Omitted {
             || self.revisions && kind.revision().is_some()
     }
 
-    pub fn any_card(self) -> bool {
-        self.cards != 0
+    pub fn any_part(self) -> bool {
+        self.member_parts != 0
     }
 
     pub fn is_empty(self) -> bool {

@@ -2,12 +2,13 @@
 
 use crate::{
     gesture::{Verb, pointed::Subject},
+    read::staging::{self, Scope},
     scene::{Point, Theme},
     text::Words,
 };
 use engine::{
     base::{Bytes, ClientId, MachineId, Term},
-    lab::{insight::story::Story, script::Clause},
+    lab::{insight::story::Story, lesson::CloseUpLayer, script::Clause},
     sim::{MomentId, PacketId, Peer},
 };
 
@@ -131,8 +132,13 @@ pub struct Opened<'a> {
     pub member: MachineId,
     /// The story that plays there, and the number of its steps that have happened.
     pub story: Option<(&'a Story, usize)>,
-    /// The visitor has opened that story in order to see the inside.
-    pub prefers_cards: bool,
+}
+
+impl Opened<'_> {
+    /// Returns the picture that shows its story's step.
+    pub fn scope(&self) -> Scope {
+        self.story.map_or(Scope::Within, |(story, done)| staging::scope(story, done))
+    }
 }
 
 /// What the rows show if there's no room for both.
@@ -154,8 +160,7 @@ pub struct Choice {
     pub of: Option<u64>,
     /// The member whose store the ring draws large.
     pub store: Option<MachineId>,
-    /// The small sheets take the place of the main picture.
-    pub is_expanded: bool,
+    pub layer: CloseUpLayer,
 }
 
 /// What is selected on the stage.

@@ -3,10 +3,12 @@
 use crate::{
     gesture::{Gestures, subject},
     handles::HandleBuilder,
-    layouts::{FormFactor, LayoutHints, members, ring, roles, rows, store, terms},
+    layouts::{
+        FormFactor, LayoutHints, closeup, inside, members, modules, ring, roles, rows, store, terms,
+    },
     omitted::Omitted,
     options::{HandleVisibility, Options},
-    read::{Rows, Source, disks::Disks, log::Chosen},
+    read::{Rows, Source, disks::Disks, log::Chosen, staging::Scope},
     scene::{Hue, Origin, Scene},
 };
 use account::Account;
@@ -44,8 +46,21 @@ pub fn draw(
         View::Roles => roles::draw(words, source, hints, disks),
         View::Members => members::draw(words, source, hints, disks),
         View::Terms => terms::draw(words, source, hints, disks, &mut form_factor),
+        View::Modules => modules::draw(words, source, hints, disks),
         View::Rows | View::Inside | View::Path => {
-            rows::draw(source, hints, options, disks, handles.as_mut())
+            match source.opened.map(|it| (it.member, it.scope())) {
+                None | Some((_, Scope::Between)) => {
+                    rows::draw(source, hints, options, disks, handles.as_mut())
+                }
+                Some((_, scope))
+                    if let Some(drawn) = closeup::of_story(source, scope, size, options, disks) =>
+                {
+                    drawn
+                }
+                Some((member, _)) => {
+                    inside::draw(source, member, hints, options, disks, handles.as_mut())
+                }
+            }
         }
         _ => ring::draw(source, hints, options, disks, handles.as_mut()),
     };
@@ -54,7 +69,7 @@ pub fn draw(
 
 impl Picture {
     /// Finishes a scene that a layout has drawn.
-    pub fn new(
+    fn new(
         source: &Source,
         rows: Rows,
         mut scene: Scene,

@@ -1,19 +1,16 @@
 //! The picture of any level without its controls, in any size: for paper, a slide or a GIF.
 
-use crate::views::pictures::{
-    inside::closeup, lanes, programs::ProgramsPicture, stage::picture_with,
-};
+use crate::views::pictures::{inside, lanes, programs::ProgramsPicture, stage::picture_with};
 use account::{Part, cluster};
 use figures::{
+    layouts::closeup::CloseUp,
     options::Options,
     read::disks::Disks,
     scene::{Scene, Theme},
 };
 use model::{
     present::{
-        pictures::{
-            closeup::wal_index::WalIndex, lanes::LanesView, programs::history::ClientHistory,
-        },
+        pictures::{lanes::LanesView, programs::history::ClientHistory},
         stage,
     },
     state::{
@@ -29,14 +26,13 @@ pub struct FigurePainter {
     pub theme: Theme,
     record_id: u32,
     disks: Disks,
-    wal: WalIndex,
     clients: ClientHistory,
 }
 
 impl FigurePainter {
     pub fn new(words: Words, theme: Theme) -> FigurePainter {
-        let (disks, wal, clients) = Default::default();
-        FigurePainter { words, theme, record_id: 0, disks, wal, clients }
+        let (disks, clients) = Default::default();
+        FigurePainter { words, theme, record_id: 0, disks, clients }
     }
 
     /// Returns the scene of the open level, or `None` for a tool.
@@ -53,7 +49,7 @@ impl FigurePainter {
                 let view = LanesView::on_stage(state);
                 Some(lanes::scene(words, theme, &view, &cluster::frame(timeline), size))
             }
-            Level::Part(part) => Some(self.close_up(state, part, size)?.without_controls()),
+            Level::Part(part) => Some(self.close_up(state, part, size)?.scene),
             Level::Programs => {
                 Some(ProgramsPicture::new(words, theme, state, &mut self.clients, size).scene)
             }
@@ -61,33 +57,25 @@ impl FigurePainter {
         }
     }
 
-    /// Returns the rows or the cards if they're open, and otherwise the ring.
+    /// Returns the rows or a member if they're open, and otherwise the ring.
     pub fn members(&mut self, state: &State, (width, height): (i32, i32)) -> Scene {
         let (frame, room) =
             (cluster::frame(state.lab.timeline()), Room::new(width as u32, height as u32));
-        let options =
-            stage::options(self.words.pictures(), self.theme, state, &stage::figure(state), room);
-        picture_with(
-            self.words,
-            state,
-            &frame,
-            room,
-            &Options { handles: None, ..options },
-            &mut self.disks,
-        )
-        .scene
+        let options = self.options(state, (width, height));
+        picture_with(state, &frame, room, &options, &mut self.disks).scene
     }
 
-    pub fn close_up(
-        &mut self,
-        state: &State,
-        part: Part,
-        size: (i32, i32),
-    ) -> Option<closeup::CloseUp> {
-        self.forget_other_recording(state);
-        let focus = closeup::focus(state);
-        let source = closeup::Source::new(self.words, self.theme, size, state, &focus)?;
-        Some(source.draw(part, &mut self.wal))
+    pub fn close_up(&mut self, state: &State, part: Part, size: (i32, i32)) -> Option<CloseUp> {
+        let (frame, options) = (cluster::frame(state.lab.timeline()), self.options(state, size));
+        inside::close_up(state, &frame, part, size, &options, &mut self.disks)
+    }
+
+    fn options<'a>(&self, state: &'a State, (width, height): (i32, i32)) -> Options<'a> {
+        let (figure, room) = (stage::figure(state), Room::new(width as u32, height as u32));
+        Options {
+            handles: None,
+            ..stage::options(self.words.pictures(), self.theme, state, &figure, room)
+        }
     }
 
     fn forget_other_recording(&mut self, State { lab, .. }: &State) {

@@ -2,10 +2,7 @@
 
 use crate::{
     ui::{prose, send},
-    views::{
-        pictures::{content::why_down, modules},
-        tools,
-    },
+    views::{pictures::content::why_down, tools},
 };
 use account::survey::recent_acts;
 use engine::{
@@ -19,6 +16,7 @@ use engine::{
     },
 };
 use figures::read::staging::staging;
+use figures::{omitted::Diagram, read::modules::Leg};
 use model::{
     explain::{self, rule::Rule},
     present::tools::why::named_decision,
@@ -42,7 +40,7 @@ pub fn sentences(words: Words, state: &State) -> Option<(String, String)> {
     Some(match (step, server.map(|server| server.store().revision())) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => {
-            let headline = modules::caption(words, state);
+            let headline = module_caption(words, state);
             (headline.unwrap_or_else(|| words.engine(&step.headline)), words.engine(&step.text))
         }
         (None, None) => {
@@ -188,3 +186,13 @@ pub fn command(state: &State) -> Option<String> {
 
 /// A longer action is a program's message, in hex.
 const COMMAND_MAX: usize = 80;
+
+/// Returns the words for the open step of a story, if the map of modules is on the stage and has its own.
+fn module_caption(words: Words, state: &State) -> Option<String> {
+    if model::present::stage::omitted(state).diagram != Some(Diagram::Modules) {
+        return None;
+    }
+    let cursor = state.mode().story?;
+    let leg = Leg::all(state.lab.timeline(), &cursor.story, cursor.done).pop()?;
+    Some(words.modules.hop(leg.hop?, &leg.subject))
+}

@@ -32,7 +32,7 @@ fn picture(words: Words, timeline: &Timeline, room: (i32, i32)) -> Picture {
 /// On a narrow stage, your card isn't beside the picture.
 fn picture_of(words: Words, timeline: &Timeline, room: (i32, i32), choice: &Choice) -> Picture {
     let prompt = (room.0 > 600).then_some(Point { x: -24, y: room.1 / 2 });
-    picture_with(words, timeline, room, prompt, choice)
+    picture_with(timeline, room, prompt, choice)
 }
 
 fn picture_with(

@@ -13,7 +13,7 @@ use crate::{
 use engine::base::{MachineId, Rng};
 use figures::{
     options::Half,
-    read::staging::CardId,
+    read::staging::MemberPart,
     scene::{ElementKind, Id, Inner, Rect, Ring, Scene, Style, Theme},
 };
 use model::{
@@ -40,8 +40,8 @@ fn frames(scene: &Scene) -> impl Iterator<Item = (Id, Rect)> {
     frames.map(|it| (it.id.clone(), it.rect))
 }
 
-fn has_card(scene: &Scene, card_id: CardId) -> bool {
-    frames(scene).any(|(id, _)| id.kind == ElementKind::Inner(Inner::Zone(card_id)))
+fn has_card(scene: &Scene, part: MemberPart) -> bool {
+    frames(scene).any(|(id, _)| id.kind == ElementKind::Inner(Inner::Zone(part)))
 }
 
 /// Returns the steps of a lesson that open a member, each at its end and after its question.
@@ -111,8 +111,8 @@ fn an_empty_card_only_has_a_place_in_play_and_in_its_own_story() {
     let own = after(3, "");
     let viewer = Viewer { open: Some(N1), ..Viewer::default() };
     let (_, play) = viewer.look(&own);
-    for card_id in [CardId::Watchers, CardId::Leases] {
-        assert!(play.find(&Inner::Zone(card_id).of(N1)).is_some_and(|it| it.rect.height() < 38));
+    for part in [MemberPart::Watchers, MemberPart::Leases] {
+        assert!(play.find(&Inner::Zone(part).of(N1)).is_some_and(|it| it.rect.height() < 38));
     }
 
     for (story_id, expected) in [
@@ -123,7 +123,7 @@ fn an_empty_card_only_has_a_place_in_play_and_in_its_own_story() {
         let PreparedStory { mut lab, story, .. } = make(&own, story_id, N1).expect("it plays");
         let viewer = Viewer { open: Some(story.member), ..Viewer::default() };
         let (_, scene) = &pictures(&mut lab, &story, &viewer)[0];
-        let drawn = [CardId::Watchers, CardId::Leases].map(|it| has_card(scene, it));
+        let drawn = [MemberPart::Watchers, MemberPart::Leases].map(|it| has_card(scene, it));
         assert_eq!(drawn, expected, "{story_id:?}");
     }
 }
@@ -143,7 +143,7 @@ fn every_figure_of_a_lesson_fits_its_stage_with_both_halves() {
                     continue;
                 }
                 assert_eq!((scene.width, scene.height), (width, height), "{name}");
-                assert!(has_card(&scene, CardId::Database), "{name}");
+                assert!(has_card(&scene, MemberPart::Database), "{name}");
                 assert!(scene.find(&Ring::You.shared()).is_some(), "{name}");
                 found.extend(faults(&scene).iter().map(|it| format!("{it} ({name}, {width})")));
                 count += 1;
@@ -168,7 +168,9 @@ fn a_figure_fits_whatever_the_reader_adds() {
                     Viewer { room, half, is_figure: true, open: Some(N1), ..Viewer::default() };
                 let (_, scene) = viewer.look(&lab);
                 assert_eq!((scene.width, scene.height), room);
-                assert!(has_card(&scene, CardId::Wal) && has_card(&scene, CardId::Database));
+                assert!(
+                    has_card(&scene, MemberPart::Wal) && has_card(&scene, MemberPart::Database)
+                );
                 found.extend(faults(&scene).iter().map(|it| format!("{it} ({members}, {room:?})")));
             }
         }

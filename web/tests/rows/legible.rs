@@ -4,7 +4,7 @@ use super::{ROOMS, Viewer, after, count, shows};
 use crate::{checks::text, support::words::EN};
 use engine::base::MachineId;
 use figures::{
-    read::staging::CardId,
+    read::staging::MemberPart,
     scene::{Element, ElementKind, HandleId, Id, Inner, Rect, Scene, StorePart},
 };
 use model::state::lab::Lab;
@@ -36,7 +36,7 @@ fn traffic_resizes_no_frame() {
     });
     // the first watcher or lease opens its card, which takes room from the cards below it
     let makes_room = |id: &Id| {
-        use CardId::{Batch, Keys, Leases, Watchers};
+        use MemberPart::{Batch, Keys, Leases, Watchers};
         matches!(id.kind, ElementKind::Inner(Inner::Zone(Watchers | Leases | Keys | Batch)))
     };
     let all = |lab: &Lab| {

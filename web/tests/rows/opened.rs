@@ -18,7 +18,7 @@ use figures::{
     options::Half,
     read::{
         Rows,
-        staging::{CardId, KINDS, is_between_members, staging},
+        staging::{KINDS, MemberPart, is_between_members, staging},
     },
     scene::{
         Clock, Control, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Shape, Style,
@@ -48,15 +48,15 @@ fn inside(member: MachineId) -> Viewer {
 }
 
 /// Returns the elements in one card.
-fn within(scene: &Scene, member: MachineId, card_id: CardId) -> impl Iterator<Item = &Element> {
-    let part = scene.find(&Inner::Zone(card_id).of(member)).map_or(Rect::default(), |it| it.rect);
+fn within(scene: &Scene, member: MachineId, part: MemberPart) -> impl Iterator<Item = &Element> {
+    let part = scene.find(&Inner::Zone(part).of(member)).map_or(Rect::default(), |it| it.rect);
     scene.elements.iter().filter(move |it| {
         it.id.member == Some(member) && it.rect.intersects(part) && it.flight().is_none()
     })
 }
 
-fn texts(scene: &Scene, member: MachineId, card_id: CardId) -> Vec<&str> {
-    within(scene, member, card_id)
+fn texts(scene: &Scene, member: MachineId, part: MemberPart) -> Vec<&str> {
+    within(scene, member, part)
         .flat_map(|element| &element.captions)
         .map(|it| it.text.as_str())
         .collect()
@@ -94,15 +94,15 @@ fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) ->
             wrong.extend(flaws(lab.timeline(), &scene));
         }
         let axes = [
-            (CardId::Log, &rows.indexes, story.focus.index.map(|it| it as i64)),
-            (CardId::Keys, &rows.revisions, story.focus.revision),
+            (MemberPart::Log, &rows.indexes, story.focus.index.map(|it| it as i64)),
+            (MemberPart::Keys, &rows.revisions, story.focus.revision),
         ];
-        for (card_id, columns, followed) in axes {
-            let is_shown = scene.find(&Inner::Zone(card_id).of(story.member)).is_some();
+        for (part, columns, followed) in axes {
+            let is_shown = scene.find(&Inner::Zone(part).of(story.member)).is_some();
             let is_folded = followed
                 .is_some_and(|it| columns.iter().any(|column| column.has(it) && column.is_fold()));
             wrong.extend(
-                (is_shown && is_folded).then(|| format!("{followed:?} is folded in {card_id:?}")),
+                (is_shown && is_folded).then(|| format!("{followed:?} is folded in {part:?}")),
             );
         }
         found.extend(
@@ -193,7 +193,7 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
                 // a dark memory says once that all of it is gone
                 let is_folded = |it: &&Element| it.rect.height() < 38 && it.style != Style::Clear;
                 for part in scene.elements.iter().filter(is_folded) {
-                    let ElementKind::Inner(Inner::Zone(card_id)) = part.id.kind else { continue };
+                    let ElementKind::Inner(Inner::Zone(part)) = part.id.kind else { continue };
                     let says_it = |it: &Element| {
                         matches!(
                             it.id.kind,
@@ -202,7 +202,7 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
                     };
                     found.extend(
                         (count(&scene, says_it) == 0)
-                            .then(|| format!("{name}: {card_id:?} looks empty")),
+                            .then(|| format!("{name}: {part:?} looks empty")),
                     );
                 }
             }
@@ -295,7 +295,7 @@ fn a_lease_is_tied_to_its_key_everywhere_but_only_runs_down_at_the_leader() {
     for member in MachineId::first(3) {
         let (_, scene) = Viewer { is_guided: true, ..inside(member) }.look(&lab);
         assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Tie(_)))), 1);
-        assert_eq!(texts(&scene, member, CardId::Leases).contains(&"TTL 10 s"), member != N1);
+        assert_eq!(texts(&scene, member, MemberPart::Leases).contains(&"TTL 10 s"), member != N1);
     }
 }
 
@@ -346,14 +346,14 @@ fn stories_use_your_key_on_a_copy_of_your_cluster() {
 fn each_part_changes_at_its_own_step_within_a_moment() {
     let (member, steps) = play(StoryId::Put);
     let seen = steps.iter().map(|(kind, scene)| {
-        let has = |card_id, text| texts(scene, member, card_id).iter().any(|it| it.contains(text));
+        let has = |part, text| texts(scene, member, part).iter().any(|it| it.contains(text));
         let marks = [
-            has(CardId::Log, "owl"),
-            has(CardId::Wal, "owl"),
-            has(CardId::Keys, "revision 2"),
-            has(CardId::Keys, "pet") || has(CardId::Keys, "1 key"),
-            has(CardId::Batch, "owl"),
-            has(CardId::Database, "owl"),
+            has(MemberPart::Log, "owl"),
+            has(MemberPart::Wal, "owl"),
+            has(MemberPart::Keys, "revision 2"),
+            has(MemberPart::Keys, "pet") || has(MemberPart::Keys, "1 key"),
+            has(MemberPart::Batch, "owl"),
+            has(MemberPart::Database, "owl"),
         ];
         (*kind, marks.map(|has| if has { 'x' } else { '.' }).iter().collect::<String>())
     });
@@ -377,27 +377,24 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
     let mut lab = lab(newest(3, 1));
     lab.run_to_end("run until leader; put a 1; put a 2; run 1s; crash n1");
     let (_, scene) = inside(N1).look(&lab);
-    for card_id in [
-        CardId::Requests,
-        CardId::Log,
-        CardId::Leases,
-        CardId::Watchers,
-        CardId::Keys,
-        CardId::Batch,
+    for part in [
+        MemberPart::Requests,
+        MemberPart::Log,
+        MemberPart::Leases,
+        MemberPart::Watchers,
+        MemberPart::Keys,
+        MemberPart::Batch,
     ] {
-        assert!(
-            texts(&scene, N1, card_id).iter().all(|it| *it == EN.inside.memory_gone),
-            "{card_id:?}"
-        );
-        let card = scene.find(&Inner::Zone(card_id).of(N1)).expect("it leads to its close-up");
-        let name = format!("{}: gone", Words::EN.inside.card_name(card_id));
+        assert!(texts(&scene, N1, part).iter().all(|it| *it == EN.inside.memory_gone), "{part:?}");
+        let card = scene.find(&Inner::Zone(part).of(N1)).expect("it leads to its close-up");
+        let name = format!("{}: gone", Words::EN.inside.part_name(part));
         assert!(matches!(&card.control, Control::Button(it) if it.starts_with(&name)));
     }
     shows(&scene, Some(1), &[EN.inside.memory_gone]);
-    for card_id in [CardId::Wal, CardId::Database] {
-        let texts = texts(&scene, N1, card_id);
+    for part in [MemberPart::Wal, MemberPart::Database] {
+        let texts = texts(&scene, N1, part);
         let puts = texts.array_windows().filter(|[key, _]| *key == "a").map(|[_, value]| value);
-        assert!(puts.eq(["1", "2"].iter()), "{card_id:?}: {texts:?}");
+        assert!(puts.eq(["1", "2"].iter()), "{part:?}: {texts:?}");
     }
 }
 
@@ -407,7 +404,8 @@ fn folds_count_all_the_rows_of_a_large_store() {
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
     let (rows, scene) = inside(N1).look(&lab);
     let fold = rows.revisions.iter().max_by_key(|it| it.to - it.from).expect("a fold");
-    let (range, said) = (format!("{}–{}", fold.from, fold.to), texts(&scene, N1, CardId::Database));
+    let (range, said) =
+        (format!("{}–{}", fold.from, fold.to), texts(&scene, N1, MemberPart::Database));
     let count = figures::text::measure::count(fold.to - fold.from + 1);
     assert!(
         fold.to - fold.from > 500
@@ -477,17 +475,17 @@ fn an_opened_member_is_whole_and_true_in_random_runs() {
 
 #[test]
 fn what_a_step_decides_is_drawn_in_its_part() {
-    for (story_id, kind, card_id, text) in [
-        (StoryId::Purge, Kind::SnapshotDue, CardId::Wal, EN.inside.due(61).as_str()),
-        (StoryId::Victim, Kind::Victim, CardId::Watchers, EN.inside.kept_event),
-        (StoryId::Victim, Kind::Resumes, CardId::Watchers, &EN.inside.reading(2)),
+    for (story_id, kind, part, text) in [
+        (StoryId::Purge, Kind::SnapshotDue, MemberPart::Wal, EN.inside.due(61).as_str()),
+        (StoryId::Victim, Kind::Victim, MemberPart::Watchers, EN.inside.kept_event),
+        (StoryId::Victim, Kind::Resumes, MemberPart::Watchers, &EN.inside.reading(2)),
     ] {
         let (member, steps) = play(story_id);
         let (_, scene) = steps.iter().find(|step| step.0 == kind).expect("the step");
         assert!(
-            texts(scene, member, card_id).contains(&text),
+            texts(scene, member, part).contains(&text),
             "{text} in {:?}",
-            texts(scene, member, card_id)
+            texts(scene, member, part)
         );
     }
 
@@ -549,7 +547,7 @@ fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
 fn a_cancelled_watcher_no_longer_waits_in_its_lane() {
     let (member, steps) = play(StoryId::Cancelled);
     let (_, last) = steps.last().expect("a story has steps");
-    let texts = texts(last, member, CardId::Watchers);
+    let texts = texts(last, member, MemberPart::Watchers);
     assert!(texts.contains(&"ended") && !texts.iter().any(|it| it.contains("waits")), "{texts:?}");
 }
 

@@ -3,7 +3,10 @@
 use super::{
     db::Db,
     node::{Item, Node},
-    page::{BUCKET, FIRST_PAGE, Header, IS_BUCKET, Meta, NO_FREELIST, PAGE_SIZE, u64_at},
+    page::{
+        BRANCH_PAGE, BUCKET, FIRST_PAGE, Header, IS_BUCKET, LEAF_PAGE, Meta, NO_FREELIST,
+        PAGE_SIZE, u64_at,
+    },
 };
 use crate::base::Bytes;
 
@@ -113,23 +116,38 @@ impl Db {
 
     /// Returns the items on a leaf or branch page.
     pub fn items(&self, id: u64) -> Vec<PageItem> {
-        let node = self.pages.get(&id).map(|page| Node::decode(page)).unwrap_or_default();
-        let content = |item: &Item| match (node.is_leaf, item.flags) {
-            (false, _) => ItemContent::Page(item.page),
-            (true, IS_BUCKET) => match u64_at(&item.value, 0).unwrap_or(0) {
-                0 => ItemContent::Inline(inline(&item.value)),
-                root => ItemContent::Bucket(root),
-            },
-            (true, _) => ItemContent::Value(item.value.clone()),
-        };
-        let item = |item| PageItem { content: content(item), key: item.key.clone() };
-        node.items.iter().map(item).collect()
+        self.pages.get(&id).map(|page| items(page)).unwrap_or_default()
     }
 }
 
 fn inline(value: &[u8]) -> Vec<(Bytes, Bytes)> {
     let node = Node::decode(value.get(BUCKET..).unwrap_or_default());
     node.items.into_iter().map(|item| (item.key, item.value)).collect()
+}
+
+fn items(page: &[u8]) -> Vec<PageItem> {
+    let node = Node::decode(page);
+    let content = |item: &Item| match (node.is_leaf, item.flags) {
+        (false, _) => ItemContent::Page(item.page),
+        (true, IS_BUCKET) => match u64_at(&item.value, 0).unwrap_or(0) {
+            0 => ItemContent::Inline(inline(&item.value)),
+            root => ItemContent::Bucket(root),
+        },
+        (true, _) => ItemContent::Value(item.value.clone()),
+    };
+    let item = |item| PageItem { content: content(item), key: item.key.clone() };
+    node.items.iter().map(item).collect()
+}
+
+/// Returns the items on a page of a file, also if no tree has that page. `read` returns the bytes
+/// between two offsets. Anything but a leaf or a branch has none.
+pub fn items_in_file(read: impl Fn(u64, u64) -> Vec<u8>, id: u64) -> Vec<PageItem> {
+    let offset = |page: u64| page.saturating_mul(PAGE_SIZE as u64);
+    let header = Header::decode(&read(offset(id), offset(id.saturating_add(1))));
+    match header.filter(|it| it.id == id && [LEAF_PAGE, BRANCH_PAGE].contains(&it.flags)) {
+        Some(header) => items(&read(offset(id), offset(id + 1 + u64::from(header.overflow)))),
+        None => Vec::new(),
+    }
 }
 
 /// Reads the two meta pages at the start of a file, as far as they are valid. `head` has the first bytes of the file.

@@ -27,7 +27,7 @@ mod tree;
 pub use db::{Db, FULL, Tx, Written, write};
 pub use error::Error;
 pub use freelist::Freelist;
-pub use map::{ItemContent, MetaPage, PageItem, PageKind, PageView, metas};
+pub use map::{ItemContent, MetaPage, PageItem, PageKind, PageView, items_in_file, metas};
 pub use read::{File, is_database, read};
 
 #[cfg(test)]

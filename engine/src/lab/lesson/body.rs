@@ -1,7 +1,7 @@
 //! Reads what follows a lesson's head: its steps, and the side figures of each.
 
 use super::{
-    Figure, Lesson, PicturePart, SideFigure, SideStart, Step, View,
+    CloseUpLayer, Figure, Lesson, PicturePart, SideFigure, SideStart, Step, View,
     knob::Knob,
     read::{ITEMS_MAX, List, Mistake, STEPS_MAX, mistake, mistake_in_step},
 };
@@ -157,6 +157,9 @@ impl Draft {
         resolve_log(result, is_result_overview);
 
         result.cast.inherit(&figure.cast);
+        if result.view == figure.view && result.layer == CloseUpLayer::First {
+            result.layer = figure.layer;
+        }
         if result.without.is_empty() {
             result.without.clone_from(&figure.without);
             // an overview has other details than a member's parts, and only one kind was meant

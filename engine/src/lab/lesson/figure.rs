@@ -26,6 +26,10 @@ pub struct Figure {
     pub cast: Cast,
     /// What it leaves out, because the text hasn't introduced it.
     pub without: Vec<PicturePart>,
+    /// The layer of a close-up that is open.
+    pub layer: CloseUpLayer,
+    /// The sentences below it, in the order in which they take over.
+    pub captions: Vec<WrittenCaption>,
     /// A slider that runs it again with another value.
     pub knob: Option<Knob>,
 
@@ -56,14 +60,14 @@ pub struct Cast {
     pub keys: Option<Vec<String>>,
 }
 
-/// Something that a picture can leave out: a kind of number, a card inside a member, or details.
+/// Something that a picture can leave out: a kind of number, a part inside a member, or details.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PicturePart {
     Terms,
     Indexes,
     Revisions,
     Requests,
-    /// The log's card inside a member.
+    /// The log inside a member.
     Log,
     Wal,
     Watchers,
@@ -71,7 +75,7 @@ pub enum PicturePart {
     KeyIndex,
     Batch,
     Database,
-    /// The small sheets below a close-up, and the bytes of the WAL.
+    /// The links to a close-up's other layers.
     Details,
     /// The members' logs, in the ring and in the rows. A file calls these `log` too.
     MemberLogs,
@@ -108,6 +112,88 @@ impl PicturePart {
     }
 }
 
+/// What is open in a close-up. One that has no such layer shows its first.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub enum CloseUpLayer {
+    #[default]
+    First,
+    /// The records in a segment of the WAL, and the bytes of one of them.
+    Records,
+    Bytes,
+    /// The B-tree of the key index, and the numbers that a value is stored with.
+    Tree,
+    Versions,
+    /// The database's file beside its quota, and the page that lists the buckets.
+    File,
+    Buckets,
+    /// The map and the interval tree in which a key finds its watchers.
+    Lookup,
+    /// Raft's roles, and its last Ready.
+    Roles,
+    Ready,
+    /// Both branches of a transaction.
+    Branches,
+    /// The heap that says which lease expires next.
+    Heap,
+}
+
+impl CloseUpLayer {
+    const NAMED: [(&str, CloseUpLayer); 11] = [
+        ("records", CloseUpLayer::Records),
+        ("bytes", CloseUpLayer::Bytes),
+        ("tree", CloseUpLayer::Tree),
+        ("versions", CloseUpLayer::Versions),
+        ("file", CloseUpLayer::File),
+        ("buckets", CloseUpLayer::Buckets),
+        ("lookup", CloseUpLayer::Lookup),
+        ("roles", CloseUpLayer::Roles),
+        ("ready", CloseUpLayer::Ready),
+        ("branches", CloseUpLayer::Branches),
+        ("heap", CloseUpLayer::Heap),
+    ];
+
+    fn parse(word: &str) -> Result<CloseUpLayer, Wrong> {
+        let named = CloseUpLayer::NAMED.iter().find(|(name, _)| *name == word);
+        named.map(|(_, layer)| *layer).ok_or_else(|| {
+            let names = CloseUpLayer::NAMED.map(|(name, _)| name).join(", ");
+            (text!("a close-up has no layer {}", word), text!("write {}", names))
+        })
+    }
+}
+
+/// A sentence that the author has written for a part of a figure's run.
+#[derive(Clone, PartialEq, Debug)]
+pub struct WrittenCaption {
+    pub from: CaptionStart,
+    pub text: String,
+}
+
+/// When a caption takes over.
+#[derive(Clone, PartialEq, Debug)]
+pub enum CaptionStart {
+    Start,
+    /// For as long as this holds.
+    Clause(Clause),
+    /// At the step of a story that has this name.
+    StoryStep(String),
+    End,
+}
+
+impl WrittenCaption {
+    /// Parses `The sentence.` or `WHEN :: The sentence.`
+    fn parse(line: &str) -> Result<WrittenCaption, Wrong> {
+        let (from, text) = match line.split_once(" :: ") {
+            None => (CaptionStart::End, line),
+            Some(("start", text)) => (CaptionStart::Start, text),
+            Some((when, text)) => match when.strip_prefix("step ") {
+                Some(name) => (CaptionStart::StoryStep(story_step(name)?), text),
+                None => (CaptionStart::Clause(clause(when)?), text),
+            },
+        };
+        Ok(WrittenCaption { from, text: text.into() })
+    }
+}
+
 /// How much of a step's commands plays.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Playback {
@@ -128,6 +214,8 @@ impl Figure {
                 self.key = Some(past.map_or(rest, |(key, _)| key).into());
                 self.revision = past.map(|(_, revision)| revision);
             }
+            Some(("layer", rest)) => self.layer = CloseUpLayer::parse(rest)?,
+            Some(("caption", rest)) => self.captions.push(WrittenCaption::parse(rest)?),
             Some(("until", rest)) => self.until = Some(clause(rest)?),
             Some(("axis", "time")) => self.has_time_axis = true,
             Some(("axis", _)) => {

@@ -22,7 +22,7 @@ mod timed;
 mod view;
 mod write;
 
-pub use figure::{Cast, Figure, PicturePart, Playback};
+pub use figure::{CaptionStart, Cast, CloseUpLayer, Figure, PicturePart, Playback, WrittenCaption};
 pub use read::is_one;
 pub use view::View;
 pub use write::write;

@@ -192,6 +192,11 @@ impl Machine {
         Time((time.us() * 1000).div_ceil(u64::from(rate)))
     }
 
+    /// Returns the `--snapshot-count` of the current or the last process.
+    pub fn snapshot_count(&self) -> u64 {
+        self.config.snapshot_count
+    }
+
     /// Returns the `--max-wals` of the current or the last process.
     pub fn max_wals(&self) -> u64 {
         self.config.upkeep.max_wals

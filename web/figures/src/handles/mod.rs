@@ -32,6 +32,7 @@ use engine::{
     base::MachineId,
     sim::{MomentId, timeline::Timeline},
 };
+pub use subjects::button_name;
 
 /// Adds handles to a scene, and collects what they do.
 pub struct HandleBuilder<'a> {

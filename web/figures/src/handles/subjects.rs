@@ -83,7 +83,7 @@ impl HandleBuilder<'_> {
             }
             ElementKind::Value(ref key) => value(key)?,
             ElementKind::Inner(Inner::Row(revision)) => (Subject::Revision(revision), Form::Row),
-            ElementKind::Inner(Inner::Event(revision)) => {
+            ElementKind::Inner(Inner::Event(_, revision)) => {
                 (Subject::Revision(revision), Form::Event)
             }
             ElementKind::Inner(Inner::Watcher(id)) | ElementKind::Store(StorePart::Watcher(id)) => {
@@ -97,10 +97,14 @@ impl HandleBuilder<'_> {
 }
 
 /// A button's name has to have the words that it shows, and then its hint, for those who say them aloud.
-fn button(element: &Element, name: &str) -> Control {
+pub fn button_name(element: &Element, name: &str) -> String {
     let shown = Vec::from_iter(element.texts()).join(" ");
     let mut parts = vec![shown.as_str(), &element.hint, name];
     parts.retain(|it| !it.is_empty());
     parts.dedup();
-    Control::Button(parts.join(" · "))
+    parts.join(" · ")
+}
+
+fn button(element: &Element, name: &str) -> Control {
+    Control::Button(button_name(element, name))
 }

@@ -1,7 +1,10 @@
 //! Where the widgets stand in each view.
 
+pub mod closeup;
 mod hints;
+pub mod inside;
 pub mod members;
+pub mod modules;
 pub mod ring;
 pub mod roles;
 pub mod rows;

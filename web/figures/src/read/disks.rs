@@ -1,7 +1,7 @@
 //! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down. So is what
 //! a member has dropped from its log, which only an earlier world knows.
 
-use super::log::dropped::Dropped;
+use super::{closeup::wal_index::WalIndex, log::dropped::Dropped};
 use account::survey::has_story;
 use engine::{
     base::{MachineId, SmallMap},
@@ -39,6 +39,8 @@ impl Stopped {
 #[derive(Default)]
 pub struct Disks {
     record_id: u32,
+    /// It checks by itself how much of it still holds.
+    pub wal: WalIndex,
     known: SmallMap<MachineId, (MomentId, Rc<Stopped>)>,
     dropped: SmallMap<MachineId, (MomentId, Option<Dropped>)>,
 }

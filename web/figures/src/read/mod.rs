@@ -4,6 +4,7 @@
 //! is looked at.
 
 pub mod clients;
+pub mod closeup;
 mod contents;
 pub mod disks;
 pub mod entry;
@@ -11,6 +12,7 @@ pub mod inside;
 pub mod intent;
 pub mod log;
 pub mod members;
+pub mod modules;
 pub mod narration;
 pub mod network;
 pub mod outlook;
@@ -58,7 +60,7 @@ use outlook::Outlook;
 use pins::Pins;
 use script::Script;
 pub use source::Source;
-use staging::CardId;
+use staging::MemberPart;
 use store::{Keys, view::StoreView};
 use turn::Reveal;
 
@@ -155,9 +157,21 @@ impl Rows {
 
     /// Reads the rows of an article's figure, which has its clients, and a crown for each new term.
     pub fn read_figure(source: &Source, capacity: Capacity, disks: &mut Disks) -> Rows {
+        Rows::read_around(source, capacity, (&[], &[]), disks)
+    }
+
+    /// Does the same, and prefers some keys and revisions to all others.
+    pub fn read_around(
+        source: &Source,
+        capacity: Capacity,
+        (keys, revisions): (&[Bytes], &[i64]),
+        disks: &mut Disks,
+    ) -> Rows {
         let mut rows = Rows::read_with(source, capacity, 0, disks, |members, pins| {
             pins.folds_internal = true;
             pins.unfolded.extend(internal::told_in_figure(source, members));
+            pins.keys.splice(..0, keys.iter().cloned());
+            pins.revisions.splice(..0, revisions.iter().copied());
         });
         rows.clients = clients::read(source, &rows);
         rows
@@ -188,12 +202,7 @@ impl Rows {
         pin: impl FnOnce(&[Contents], &mut Pins),
     ) -> Rows {
         let Source { timeline, frame, choice, opened, .. } = *source;
-        let (script, now) =
-            (opened.and_then(|it| Script::new(it, timeline.cursor())), timeline.now());
-        // a story has turns of its own
-        let playhead = source.playhead.filter(|_| script.is_none());
-        let reveal =
-            playhead.and_then(|playhead| Reveal::new(playhead, !source.section.hides_steps));
+        let ((script, reveal), now) = (source.turns(), timeline.now());
         let (story, turn) = (script.as_ref(), reveal.as_ref());
         let before = source.world_before(story, turn);
         let members = Contents::all(source, story, turn, before.as_deref(), disks);
@@ -308,7 +317,7 @@ impl Rows {
     /// Returns the same, or else the story's kind for the step in which the opened member recovers.
     #[expect(
         clippy::wildcard_enum_match_arm,
-        reason = "no other step moves anything between cards"
+        reason = "no other step moves anything between parts"
     )]
     pub fn staged_step(&self) -> Option<Kind> {
         let (opened, told) = (self.inside.as_ref()?.member, self.narration.step.as_ref());
@@ -333,7 +342,7 @@ impl Rows {
     /// Returns the revision that is written or read, once the story has got to the store.
     pub fn followed_revision(&self) -> Option<i64> {
         let is_reached =
-            |it: &Script| it.has_reached(CardId::Keys) || it.has_reached(CardId::Batch);
+            |it: &Script| it.has_reached(MemberPart::Keys) || it.has_reached(MemberPart::Batch);
         if self.script.as_ref().is_none_or(is_reached) { self.focus.revision } else { None }
     }
 
@@ -387,10 +396,10 @@ impl Rows {
         Some(told)
     }
 
-    /// Returns the entry that a restart has applied again, in a member with cards left out.
+    /// Returns the entry that a restart has applied again, in a member with parts left out.
     pub fn read_back(&self, member: MachineId) -> Option<Index> {
         let applied = self.row(member)?.log.as_ref().ok()?.applied?;
-        self.outlook.reapplied.filter(|index| *index <= applied && self.omitted.any_card())
+        self.outlook.reapplied.filter(|index| *index <= applied && self.omitted.any_part())
     }
 
     pub fn row(&self, member: MachineId) -> Option<&Row> {

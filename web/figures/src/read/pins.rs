@@ -50,7 +50,7 @@ impl Pins {
         omitted: Omitted,
     ) {
         // a few large tiles have no room to spare for what will come
-        self.last_index = if omitted.any_card() { 0 } else { outlook.indexes.last };
+        self.last_index = if omitted.any_part() { 0 } else { outlook.indexes.last };
         self.last_revision = outlook.revisions.last;
         // a member's story has a focus of its own
         if is_story {

@@ -1,6 +1,6 @@
 //! A member's story as the picture needs it: which steps have happened, and what hasn't changed yet at the one that is shown.
 
-use super::staging::{CardId, Facet, staging};
+use super::staging::{Facet, MemberPart, staging};
 use crate::options::Opened;
 use account::cluster::tally::{Tally, Topic};
 use engine::{
@@ -65,8 +65,8 @@ impl Script {
     }
 
     /// Returns true if a step so far has been about this part.
-    pub fn has_reached(&self, card_id: CardId) -> bool {
-        self.past().iter().any(|kind| staging(*kind).subjects.contains(&card_id))
+    pub fn has_reached(&self, part: MemberPart) -> bool {
+        self.past().iter().any(|kind| staging(*kind).subjects.contains(&part))
     }
 
     /// Returns true if the answer has a later step of its own. Until then, it isn't given away.

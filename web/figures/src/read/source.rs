@@ -5,9 +5,10 @@ use crate::{
     omitted::Omitted,
     options::{Choice, Opened, Options, Section},
 };
-use account::{Account, Playhead, cluster::frame::Frame};
+use account::{Account, Playhead, cluster::frame::Frame, survey::recent_acts};
 use engine::{
-    lab::lesson::Figure,
+    etcd::server::Request,
+    lab::{lesson::Figure, script::TERMINAL},
     sim::{MomentId, World, timeline::Timeline},
 };
 use std::rc::Rc;
@@ -72,6 +73,21 @@ impl<'a> Source<'a> {
         let is_listed = move |it: &Contents| omitted.shows_member(it.view.id);
         let has_listed = members.iter().any(is_listed);
         members.iter().filter(move |it| !has_listed || is_listed(it) || opened == Some(it.view.id))
+    }
+
+    /// Returns how much of the present moment is shown: by a story, or else by the turn of a step.
+    pub(super) fn turns(&self) -> (Option<Script>, Option<Reveal>) {
+        let script = self.opened.and_then(|it| Script::new(it, self.timeline.cursor()));
+        let playhead = self.playhead.filter(|_| script.is_none());
+        (script, playhead.and_then(|playhead| Reveal::new(playhead, !self.section.hides_steps)))
+    }
+
+    /// Returns your newest request, unless it belongs to an earlier section.
+    pub fn your_request(&self) -> Option<&'a Request> {
+        let acts =
+            recent_acts(self.timeline).take_while(|act| Some(act.moment) > self.section.start);
+        acts.filter(|act| act.action.client() == Some(TERMINAL))
+            .find_map(|act| act.action.request())
     }
 
     /// Returns the world before the moment of which the picture only shows a part.

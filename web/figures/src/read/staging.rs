@@ -1,11 +1,10 @@
-//! For each kind of step: the parts that it's about, the ways that lead there, what it changes, its rule, and its place in etcd's source.
+//! For each kind of step: the picture that shows it, the parts that it's about, what it changes, its rule, and its place in etcd's source.
 
-use crate::options::Half;
-use engine::lab::insight::story::{Kind, Story};
+use engine::lab::insight::story::{Kind, Step, Story};
 
-/// A card inside a member: the log's half from top to bottom, and then the store's.
+/// A part of a member: the log's half from top to bottom, and then the store's.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum CardId {
+pub enum MemberPart {
     Requests,
     Log,
     Wal,
@@ -16,75 +15,34 @@ pub enum CardId {
     Database,
 }
 
-impl CardId {
-    pub fn half(self) -> Half {
-        match self {
-            CardId::Requests | CardId::Log | CardId::Wal => Half::Log,
-            CardId::Watchers | CardId::Leases | CardId::Keys | CardId::Batch | CardId::Database => {
-                Half::Store
-            }
-        }
-    }
-
-    pub fn is_on_disk(self) -> bool {
-        match self {
-            CardId::Wal | CardId::Database => true,
-            CardId::Requests
-            | CardId::Log
-            | CardId::Watchers
-            | CardId::Leases
-            | CardId::Keys
-            | CardId::Batch => false,
-        }
-    }
-}
-
-/// An arrow that data takes between two cards.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Link {
-    /// From the requests to the log.
-    Propose,
-    /// From the log to the WAL, and back.
-    Persist,
-    Replay,
-    /// From the log to the other members.
-    Send,
-    /// From the log to the key index, the batch, the watchers and the leases.
-    Index,
-    Write,
-    Notify,
-    Lease,
-    /// From the batch to the database.
-    Flush,
-    /// From the requests to the key index.
-    Read,
-}
-
-/// Where a step happens.
+/// The picture that shows a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Scope {
-    /// Between members, so it needs the rows.
+    /// It happens between members, so it needs the rows.
     Between,
-    /// Within one, so it needs the cards.
+    /// All parts of its member.
     Within,
-    /// Both pictures show it.
+    /// The files of the WAL.
+    Segments,
+    /// The watchers with their buffers and their clients.
+    Lanes,
+    /// The rows and the inside both show it.
     Either,
 }
 
-/// Returns true if a story is shown in the rows once `done` steps have happened. A step that fits
-/// both pictures keeps the one before it, so the view changes as seldom as it can.
-pub fn is_between_members(story: &Story, done: usize) -> bool {
+/// Returns the picture of a story once `done` steps have happened. A step that fits two pictures
+/// keeps the one before it, so the view changes as seldom as it can.
+pub fn scope(story: &Story, done: usize) -> Scope {
     let (past, later) = story.steps.split_at(done);
-    let mut scopes = past.iter().rev().chain(later).map(|step| staging(step.kind).scope);
-    scopes.find(|scope| *scope != Scope::Either) == Some(Scope::Between)
-}
-
-/// Returns true if a story that a visitor has opened stays inside its member at this step: until a
-/// message leaves, and for the WAL, which the rows don't have.
-pub fn stays_inside(story: &Story, done: usize) -> bool {
-    let past = &story.steps[..done];
-    past.iter().all(|step| staging(step.kind).scope != Scope::Between)
-        || past.last().is_some_and(|step| step.kind == Kind::Synced)
+    let scope = |step: &Step| staging(step.kind).scope;
+    match past.last().or(later.first()).map(scope) {
+        Some(Scope::Either) | None => {
+            let mut scopes = past.iter().rev().chain(later).map(scope);
+            let nearest = scopes.find(|scope| *scope != Scope::Either);
+            nearest.filter(|scope| *scope == Scope::Between).unwrap_or(Scope::Within)
+        }
+        Some(scope) => scope,
+    }
 }
 
 /// What a step can change by itself. The engine only has the states before and after a moment, so each facet switches from one to
@@ -116,11 +74,10 @@ pub enum Facet {
 
 /// How a step is shown.
 pub struct Staging {
-    /// The parts that get the room, the more important one first.
-    pub subjects: &'static [CardId],
+    /// The parts that are lit, the more important one first.
+    pub subjects: &'static [MemberPart],
     pub scope: Scope,
-    /// The arrows that light up.
-    pub links: &'static [Link],
+
     pub changes: &'static [Facet],
     /// The name of the rule in `text/en/rules.txt` that says why.
     pub rule: &'static str,
@@ -129,7 +86,7 @@ pub struct Staging {
 }
 
 macro_rules! stagings {
-    ($($kind:ident: $scope:ident, $($card_id:ident)+, $($link:ident)*, $($facet:ident)*, $rule:ident, $source:ident;)*) => {
+    ($($kind:ident: $scope:ident, $($part:ident)+, $($facet:ident)*, $rule:ident, $source:ident;)*) => {
         /// Every kind of step.
         pub const KINDS: &[Kind] = &[$(Kind::$kind),*];
 
@@ -137,9 +94,8 @@ macro_rules! stagings {
         pub fn staging(kind: Kind) -> &'static Staging {
             match kind {
                 $(Kind::$kind => &Staging {
-                    subjects: &[$(CardId::$card_id),*],
+                    subjects: &[$(MemberPart::$part),*],
                     scope: Scope::$scope,
-                    links: &[$(Link::$link),*],
                     changes: &[$(Facet::$facet),*],
                     rule: stringify!($rule),
                     source: concat!("Step", stringify!($source)),
@@ -150,85 +106,85 @@ macro_rules! stagings {
 }
 
 stagings! {
-    Arrives: Either, Requests, , , Proposed, WriteArrives;
-    Waits: Either, Requests, , , ProposalWaits, WriteArrives;
-    Refused: Either, Requests, , Answer, Handled, WriteArrives;
-    PassedToLeader: Between, Requests, , , ProposalForwarded, PassedToLeader;
-    Appended: Either, Log, Propose, Log, EntriesAppended, Appended;
-    Ready: Either, Wal Log, Persist Send, Sent Wal Segments, SentBeforeFsync, Ready;
-    Replicated: Between, Log Wal, , Log Wal, AppendAccepted, Replicated;
-    Synced: Either, Wal, Persist, Wal, ReleasedByFsync, Synced;
-    Committed: Either, Log, , Committed, CommitAdvanced, Committed;
-    Learned: Between, Log, , Committed, CommitLearned, Learned;
-    Unheard: Between, Log, , , CommitAdvanced, Committed;
-    Elected: Between, Log, , , BecameLeader, Appended;
-    Dropped: Between, Log Wal, , Log Wal, ConflictFound, Dropped;
-    Compared: Within, Keys, Index, , TxnSucceeds, Txn;
-    Applied: Within, Keys, Index, Applied Revision, Applied, Applied;
-    Unchanged: Either, Log, , Applied, Applied, Applied;
-    Put: Within, Keys Batch, Index Write, Keys Batch, KeyChanged, Put;
-    Deleted: Within, Keys Batch, Index Write, Keys Batch, Tombstoned, Delete;
-    Notified: Within, Watchers Keys, Notify, Watchers Events, EventsSent, Notify;
-    Answered: Either, Requests, , Answer, Handled, Reply;
-    GaveUp: Either, Requests, , Answer, RequestTimedOut, Retry;
-    Batch: Within, Database Batch, Flush, Batch Database, BatchCommitted, Batch;
+    Arrives:        Either,   Requests,          ,                                        Proposed, WriteArrives;
+    Waits:          Either,   Requests,          ,                                        ProposalWaits, WriteArrives;
+    Refused:        Either,   Requests,          Answer,                                  Handled, WriteArrives;
+    PassedToLeader: Either,   Requests,          ,                                        ProposalForwarded, PassedToLeader;
+    Appended:       Either,   Log,               Log,                                     EntriesAppended, Appended;
+    Ready:          Either,   Wal Log,           Sent Wal Segments,                       SentBeforeFsync, Ready;
+    Replicated:     Either,   Log Wal,           Log Wal,                                 AppendAccepted, Replicated;
+    Synced:         Either,   Wal,               Wal,                                     ReleasedByFsync, Synced;
+    Committed:      Either,   Log,               Committed,                               CommitAdvanced, Committed;
+    Learned:        Either,   Log,               Committed,                               CommitLearned, Learned;
+    Unheard:        Between,  Log,               ,                                        CommitAdvanced, Committed;
+    Elected:        Between,  Log,               ,                                        BecameLeader, Appended;
+    Dropped:        Between,  Log Wal,           Log Wal,                                 ConflictFound, Dropped;
+    Compared:       Within,   Keys,              ,                                        TxnSucceeds, Txn;
+    Applied:        Within,   Keys,              Applied Revision,                        Applied, Applied;
+    Unchanged:      Either,   Log,               Applied,                                 Applied, Applied;
+    Put:            Within,   Keys Batch,        Keys Batch,                              KeyChanged, Put;
+    Deleted:        Within,   Keys Batch,        Keys Batch,                              Tombstoned, Delete;
+    Notified:       Within,   Watchers Keys,     Watchers Events,                         EventsSent, Notify;
+    Answered:       Either,   Requests,          Answer,                                  Handled, Reply;
+    GaveUp:         Either,   Requests,          Answer,                                  RequestTimedOut, Retry;
+    Batch:          Within,   Database Batch,    Batch Database,                          BatchCommitted, Batch;
 
-    ReadArrives: Either, Requests, , , ReadIndexAsked, ReadArrives;
-    ReadIndex: Between, Requests, , , ReadIndexAsked, ReadIndex;
-    Heartbeats: Between, Log, , Sent, ReadRequested, ReadNoted;
-    Confirmed: Between, Log, , , ReadConfirmed, ReadConfirmed;
-    Trusted: Between, Log, , Sent, ReadTrusted, ReadNoted;
-    IndexKnown: Between, Log Requests, , , ReadAnswered, ReadWaits;
-    Behind: Between, Log Requests, , , ReadAnswered, ReadWaits;
-    CaughtUp: Either, Log Requests, , Applied Revision Keys Batch, ReadAnswered, ReadWaits;
-    PassedOn: Between, Requests, , , Forwarded, ReadArrives;
-    HandedBack: Between, Requests, , , ForwardAnswered, ReadArrives;
-    Lookup: Within, Keys, Read, , RangeAt, Lookup;
-    Fetch: Within, Database Keys, , , RangeAt, Fetch;
-    TooOld: Within, Keys, , , CompactedRevision, Fetch;
+    ReadArrives:    Either,   Requests,          ,                                        ReadIndexAsked, ReadArrives;
+    ReadIndex:      Between,  Requests,          ,                                        ReadIndexAsked, ReadIndex;
+    Heartbeats:     Between,  Log,               Sent,                                    ReadRequested, ReadNoted;
+    Confirmed:      Between,  Log,               ,                                        ReadConfirmed, ReadConfirmed;
+    Trusted:        Between,  Log,               Sent,                                    ReadTrusted, ReadNoted;
+    IndexKnown:     Between,  Log Requests,      ,                                        ReadAnswered, ReadWaits;
+    Behind:         Between,  Log Requests,      ,                                        ReadAnswered, ReadWaits;
+    CaughtUp:       Either,   Log Requests,      Applied Revision Keys Batch,             ReadAnswered, ReadWaits;
+    PassedOn:       Between,  Requests,          ,                                        Forwarded, ReadArrives;
+    HandedBack:     Between,  Requests,          ,                                        ForwardAnswered, ReadArrives;
+    Lookup:         Within,   Keys,              ,                                        RangeAt, Lookup;
+    Fetch:          Within,   Database Keys,     ,                                        RangeAt, Fetch;
+    TooOld:         Within,   Keys,              ,                                        CompactedRevision, Fetch;
 
-    Watching: Within, Watchers, , Watchers Events, EventsSent, Watch;
-    Unsynced: Within, Watchers Database, , Watchers Events, CaughtUp, Watch;
-    Scan: Within, Database Watchers, , , CaughtUp, SyncWatchers;
-    Missed: Within, Watchers Database, , Events, EventsSent, SyncWatchers;
-    Resynced: Within, Watchers, , Watchers Buffer, CaughtUp, SyncWatchers;
-    Received: Within, Watchers, , Events, EventsSent, WatchSend;
-    Stalls: Within, Watchers, , , ClientTooSlow, WatchSend;
-    Full: Within, Watchers, , Buffer, ClientTooSlow, Notify;
-    Victim: Within, Watchers, , Watchers, ClientTooSlow, Notify;
-    Resumes: Within, Watchers, , , ClientTooSlow, WatchSend;
-    Retried: Within, Watchers, , Watchers, ClientTooSlow, Victims;
-    Cancelled: Within, Watchers, , Watchers Events, WatcherCompacted, ChooseWatchers;
+    Watching:       Lanes,    Watchers,          Watchers Events,                         EventsSent, Watch;
+    Unsynced:       Lanes,    Watchers Database, Watchers Events,                         CaughtUp, Watch;
+    Scan:           Lanes,    Database Watchers, ,                                        CaughtUp, SyncWatchers;
+    Missed:         Lanes,    Watchers Database, Events,                                  EventsSent, SyncWatchers;
+    Resynced:       Lanes,    Watchers,          Watchers Buffer,                         CaughtUp, SyncWatchers;
+    Received:       Lanes,    Watchers,          Events,                                  EventsSent, WatchSend;
+    Stalls:         Lanes,    Watchers,          ,                                        ClientTooSlow, WatchSend;
+    Full:           Lanes,    Watchers,          Buffer,                                  ClientTooSlow, Notify;
+    Victim:         Lanes,    Watchers,          Watchers,                                ClientTooSlow, Notify;
+    Resumes:        Lanes,    Watchers,          ,                                        ClientTooSlow, WatchSend;
+    Retried:        Lanes,    Watchers,          Watchers,                                ClientTooSlow, Victims;
+    Cancelled:      Lanes,    Watchers,          Watchers Events,                         WatcherCompacted, ChooseWatchers;
 
-    Granted: Within, Leases, Lease, Applied Leases, Granted, Grant;
-    Countdown: Within, Leases Keys, , , Granted, Attach;
-    Renewed: Within, Leases, , Leases Answer, Renewed, Renew;
-    Expired: Within, Leases Keys, , , Expired, Expire;
-    Revoked: Within, Leases, Lease, Leases, Revoked, Revoke;
+    Granted:        Within,   Leases,            Applied Leases,                          Granted, Grant;
+    Countdown:      Within,   Leases Keys,       ,                                        Granted, Attach;
+    Renewed:        Within,   Leases,            Leases Answer,                           Renewed, Renew;
+    Expired:        Within,   Leases Keys,       ,                                        Expired, Expire;
+    Revoked:        Within,   Leases,            Leases,                                  Revoked, Revoke;
 
-    Line: Within, Keys Database, Index, Applied Compacted, CompactionScheduled, Compact;
-    Trimmed: Within, Keys Database, , Keys, CompactionScheduled, CompactIndex;
-    Swept: Within, Database Keys, , Database Batch, RowsCompacted, CompactRows;
-    Pages: Within, Database, , , CompactionFinished, FreePages;
+    Line:           Within,   Keys Database,     Applied Compacted,                       CompactionScheduled, Compact;
+    Trimmed:        Within,   Keys Database,     Keys,                                    CompactionScheduled, CompactIndex;
+    Swept:          Within,   Database Keys,     Database Batch,                          RowsCompacted, CompactRows;
+    Pages:          Within,   Database,          ,                                        CompactionFinished, FreePages;
 
-    Filling: Within, Wal, Persist, , Cut, Synced;
-    Cut: Within, Wal, Persist, Log Wal, Cut, Cut;
-    NextSegment: Within, Wal, , Segments, Cut, Cut;
-    SnapshotDue: Within, Wal Log, , , SnapshotTriggered, SnapshotDue;
-    Flushed: Within, Database, Flush, Batch Database, BatchCommitted, Batch;
-    SnapshotSaved: Within, Wal, , , SnapshotTaken, SnapshotSaved;
-    Released: Within, Wal, , Locks, SnapshotTaken, Release;
-    Purged: Within, Wal, , Segments, Purged, Purge;
-    LogCut: Within, Log, , Log, RaftLogCompacted, LogCut;
-    Needed: Between, Log, , , SnapshotSent, SnapshotNeeded;
-    Sent: Between, Wal, , , SnapshotSending, SnapshotSend;
-    Installed: Within, Database Keys, , , SnapshotApplied, SnapshotApply;
+    Filling:        Segments, Wal,               ,                                        Cut, Synced;
+    Cut:            Segments, Wal,               Log Wal,                                 Cut, Cut;
+    NextSegment:    Segments, Wal,               Segments,                                Cut, Cut;
+    SnapshotDue:    Segments, Wal Log,           ,                                        SnapshotTriggered, SnapshotDue;
+    Flushed:        Segments, Database,          Batch Database,                          BatchCommitted, Batch;
+    SnapshotSaved:  Segments, Wal,               ,                                        SnapshotTaken, SnapshotSaved;
+    Released:       Segments, Wal,               Locks,                                   SnapshotTaken, Release;
+    Purged:         Segments, Wal,               Segments,                                Purged, Purge;
+    LogCut:         Within,   Log,               Log,                                     RaftLogCompacted, LogCut;
+    Needed:         Between,  Log,               ,                                        SnapshotSent, SnapshotNeeded;
+    Sent:           Between,  Wal,               ,                                        SnapshotSending, SnapshotSend;
+    Installed:      Within,   Database Keys,     ,                                        SnapshotApplied, SnapshotApply;
 
-    AtRisk: Within, Batch, , , BatchCommitting, Batch;
-    Crashed: Within, Wal Database, , , CrashLost, Crash;
-    Replayed: Within, Log Wal, Replay, Log Committed, Opened, ReplayWal;
-    Restored: Within, Keys Database, , Applied Revision KeyIndex Keys Leases, Restarted, RestoreIndex;
-    Reapplied: Within, Keys Batch, Index Write, Applied Batch, Applied, Applied;
+    AtRisk:         Within,   Batch,             ,                                        BatchCommitting, Batch;
+    Crashed:        Within,   Wal Database,      ,                                        CrashLost, Crash;
+    Replayed:       Within,   Log Wal,           Log Committed,                           Opened, ReplayWal;
+    Restored:       Within,   Keys Database,     Applied Revision KeyIndex Keys Leases,   Restarted, RestoreIndex;
+    Reapplied:      Within,   Keys Batch,        Applied Batch,                           Applied, Applied;
 
-    Other: Either, Requests, , , Handled, WriteArrives;
+    Other:          Either,   Requests,          ,                                        Handled, WriteArrives;
 }

@@ -4,10 +4,7 @@
 //! An identity is printed as its element's `data-thing` attribute, which selectors and browser
 //! tests look for. So don't rename a variant.
 
-use crate::{
-    gesture::Verb,
-    read::staging::{CardId, Link},
-};
+use crate::{gesture::Verb, read::staging::MemberPart};
 use account::cluster::tally::Topic;
 use engine::{
     base::{Bytes, Index, MachineId, Term},
@@ -301,6 +298,8 @@ pub enum StorePart {
     Watcher(WatcherId),
     Reader,
     Stem(Option<WatcherId>),
+    /// The line of any other flag.
+    StemOf(Box<ElementKind>),
     Footnote,
 }
 
@@ -313,7 +312,7 @@ impl StorePart {
         use StorePart::*;
         match self {
             Card | Behind(_) => Layer::Ground,
-            Wall | Stem(_) => Layer::Ways,
+            Wall | Stem(_) | StemOf(_) => Layer::Ways,
             Icon | Name | Others | WallName | Removed(_) | Note(_) | Track(_) | Watcher(_)
             | Reader | Footnote => Layer::Elements,
             Level(_) => Layer::Badges,
@@ -324,39 +323,24 @@ impl StorePart {
 /// The elements inside a member.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Inner {
-    /// The backgrounds of the cards on the disk, and of the whole member.
+    /// The grounds, and their names.
+    Memory,
     Disk,
-    Outline,
-    /// The bar of the other members on one side of the network. The member's own side is 0.
-    Peers(usize),
     MemoryName,
     DiskName,
-    /// A part as a button, its name, and its state in a few words.
-    Zone(CardId),
-    Name(CardId),
-    Summary(CardId),
-    /// The outline of the part that a step is about.
-    Subject(CardId),
-    /// A part's name in etcd's source.
-    SourceName(CardId),
-    Answer,
-    /// What an empty card is for, and a column in it that is still free.
-    Hint(CardId),
-    Vacant(CardId, usize),
+
+    /// A part as a button, its name, and a few words on its state.
+    Zone(MemberPart),
+    Name(MemberPart),
+    Summary(MemberPart),
+    /// The sheet of a part on the disk, and the place there of what has yet to be written.
+    File(MemberPart),
+    Vacant(MemberPart),
+
     Link(Link),
     LinkName(Link),
-    /// The arrow from a revision in the key index to its row.
-    Pointer,
-    /// The frame or the bracket at what is being read.
-    Probe,
-    ProbeName,
     /// The message that a step is about, in its sender's name and by the number of the step.
     Errand(usize),
-    /// The line at the revision up to which a compaction or a read goes.
-    Limit,
-    LimitName,
-    /// The place on the axis of the revision that isn't written yet.
-    NextRevision,
 
     Record {
         index: Index,
@@ -367,10 +351,6 @@ pub enum Inner {
     },
     /// A file of the WAL, or several from this one on.
     Segment(u64),
-    /// What becomes of the files from this one on.
-    SegmentState(u64),
-    /// A file's older records.
-    Contents(u64),
     Snapshot,
 
     /// The rows of a revision. They're the same element in the batch and in the file.
@@ -378,39 +358,35 @@ pub enum Inner {
     Rows {
         from: i64,
     },
-    /// The word before the database's rows.
-    RowsName,
-    LeaseRows(CardId),
-    Pages,
 
-    Lane(usize),
-    LaneName(usize),
     Watcher(WatcherId),
-    /// A watcher that a compaction has ended.
-    Cancelled,
-    /// The name of the line of events.
-    Recipient,
-    Event(i64),
-
+    /// A change on its way to a client. It's the same element in the buffer and at the client.
+    Event(WatcherId, i64),
     Lease(LeaseId),
-    /// The line from a key to its lease.
-    Tie(Bytes),
-
-    /// A whole bar, and its filled part.
-    Track(Gauge),
-    Level(Gauge),
+    /// A lease's whole bar, and its filled part.
+    Track(LeaseId),
+    Level(LeaseId),
 }
 
-/// What a bar measures.
+/// A way that data takes inside a member, or between it and the others.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Gauge {
-    Segment(u64),
-    Lease(LeaseId),
-    /// The responses that wait for a slow watcher.
-    Buffer,
-    Queue(WatcherId),
-    Timer,
-    Pages,
+pub enum Link {
+    /// To the leader.
+    Forward,
+    /// Into the log, and from there to the followers and to the WAL.
+    Append,
+    Send,
+    Persist,
+    /// From the log to the batch and to the key index, and from the batch to the database.
+    Apply,
+    Index,
+    Flush,
+    /// A read's way to its revision, and from there to its row.
+    Lookup,
+    Fetch,
+    /// After a restart: from the WAL into memory, and from the database to the key index.
+    Replay,
+    Restore,
 }
 
 impl Inner {
@@ -421,38 +397,23 @@ impl Inner {
     fn layer(&self) -> Layer {
         use Inner::*;
         match self {
-            Disk | Outline | Peers(_) | Zone(_) => Layer::Ground,
-            Link(_) | Subject(_) | Tie(_) | Lane(_) | Vacant(..) => Layer::Lines,
-            Segment(_) | Lease(_) => Layer::Frames,
-            Pointer => Layer::Ways,
+            Memory | Disk | Zone(_) => Layer::Ground,
+            File(_) | Segment(_) | Lease(_) => Layer::Frames,
+            Link(_) => Layer::Ways,
             MemoryName
             | DiskName
             | Name(_)
             | Summary(_)
-            | SourceName(_)
-            | Answer
-            | Hint(_)
+            | Vacant(_)
             | LinkName(_)
-            | LimitName
-            | ProbeName
-            | SegmentState(_)
-            | NextRevision
             | Record { .. }
             | Records { .. }
             | Snapshot
             | Row(_)
             | Rows { .. }
-            | RowsName
-            | LeaseRows(_)
-            | Pages
-            | LaneName(_)
             | Watcher(_)
-            | Cancelled
-            | Recipient
-            | Event(_)
-            | Contents(_)
             | Track(_) => Layer::Elements,
-            Limit | Probe | Errand(_) | Level(_) => Layer::Badges,
+            Errand(_) | Event(..) | Level(_) => Layer::Badges,
         }
     }
 }

@@ -25,7 +25,7 @@ pub use flex::{Flex, Frames};
 pub use geometry::{Point, PointF, Rect};
 
 pub use glyph::Glyph;
-pub use id::{Axis, ElementKind, Gauge, HandleId, Id, Inner, Layer, Ring, StorePart};
+pub use id::{Axis, ElementKind, HandleId, Id, Inner, Layer, Link, Ring, StorePart};
 pub use keyframes::Keyframes;
 pub use scale::Scale;
 pub use shape::Shape;

@@ -39,7 +39,6 @@ pub struct Theme {
     pub button_height: i32,
     /// The diameter of a put in its generation, and of a voter without a name.
     pub dot: i32,
-    pub gauge_height: i32,
     /// The side of a face among words.
     pub glyph: i32,
     /// The corners of a box, and those of a card or a sheet.
@@ -100,7 +99,6 @@ impl Theme {
             request_height: em(4.0),
             button_height: em(1.85),
             dot: em(0.75),
-            gauge_height: em(0.45),
             glyph: em(1.7),
             radius: em(0.45),
             card_radius: em(0.85),

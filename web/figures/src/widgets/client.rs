@@ -9,8 +9,8 @@ use super::{
 use crate::{
     read::{Rows, clients::Client, entry::label::Label},
     scene::{
-        Anchor, Beat, Element, ElementKind, Em, Glyph, Hue, Inner, Point, Rect, Ring, Scene, Shape,
-        Style, Text, Theme, Tone,
+        Anchor, Beat, Element, ElementKind, Em, Glyph, Hue, Id, Inner, Point, Rect, Ring, Scene,
+        Shape, Style, Text, Theme, Tone,
     },
 };
 use account::{
@@ -35,6 +35,11 @@ impl ClientFigure {
 
     pub fn of(client: &Client) -> ClientFigure {
         ClientFigure { id: client.id, is_paused: client.is_paused }
+    }
+
+    /// Returns the identity of a client's figure.
+    pub fn id(client: ClientId) -> Id {
+        if client == TERMINAL { Ring::You } else { Ring::Client(client) }.shared()
     }
 
     pub fn hue(self) -> Hue {
@@ -96,8 +101,8 @@ impl ClientFigure {
     }
 
     fn element(self, rect: Rect) -> Element {
-        let kind = if self.id == TERMINAL { Ring::You } else { Ring::Client(self.id) };
-        let element = Element::new(kind.shared(), rect, Shape::None, Style::Clear).hue(self.hue());
+        let element = Element::new(ClientFigure::id(self.id), rect, Shape::None, Style::Clear)
+            .hue(self.hue());
         element.classes("client").aliases([Peer::Client(self.id).to_string()])
     }
 }

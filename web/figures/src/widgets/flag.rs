@@ -89,8 +89,20 @@ impl Flag {
         }
     }
 
+    /// Gives a watcher's flag other wordings, where its client and its key are in sight.
+    pub fn with_wordings(self, wordings: Vec<Text>) -> Flag {
+        Flag { wordings, ..self }
+    }
+
+    /// Returns a flag that only one picture has.
+    pub fn of_detail(id: Id, wordings: Vec<Text>, style: Style, hue: Hue) -> Flag {
+        let stem =
+            Id { kind: ElementKind::Store(StorePart::StemOf(Box::new(id.kind.clone()))), ..id };
+        Flag { id, stem, wordings, style, hue, class: "", aliases: Vec::new(), hint: String::new() }
+    }
+
     /// Returns a flag in the look of a group of watchers: filled if they're synced, and red for victims.
-    pub(super) fn of_group(member: MachineId, group: Group, hue: Hue, wordings: Vec<Text>) -> Flag {
+    pub fn of_group(member: MachineId, group: Group, hue: Hue, wordings: Vec<Text>) -> Flag {
         let (style, hue, class) = match group {
             Group::Synced => (Style::Solid, hue, "synced"),
             Group::Unsynced => (Style::Outlined, hue, "unsynced"),

@@ -177,7 +177,12 @@ impl KeyLine<'_> {
             && self.lit.iter().any(|revision| (piece.from..=piece.to).contains(revision))
         {
             element.hue = Hue::You;
-            element.style = if is_cross { element.style } else { Style::Bold };
+            if self.marks == Marks::Revisions && !is_cross {
+                element.style = Style::Solid;
+                element.captions.iter_mut().for_each(|caption| caption.tone = Tone::Inverse);
+            } else if !is_cross {
+                element.style = Style::Bold;
+            }
         }
         if next.is_none() {
             element.origin = self.origin.clone();
@@ -260,7 +265,7 @@ fn tombstone(painter: &Painter, id: Id, column: Rect) -> Element {
 
 fn revision(painter: &Painter, id: Id, revision: i64, column: Rect) -> Element {
     let theme = &painter.theme;
-    let height = (column.height() - theme.stroke).min(theme.tile_height);
+    let height = (column.height() * 2 / 3).max(theme.chip_height).min(column.height());
     let text = theme
         .fit([Text::literal(revision).bold(), Text::literal(revision)], column.width() - theme.gap);
     let rect = column.at_most((theme.width(&text) + theme.padding).max(height), height);

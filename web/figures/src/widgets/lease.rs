@@ -4,8 +4,8 @@ use super::Painter;
 use crate::{
     read::{entry::label, inside::leases::Lease},
     scene::{
-        Anchor, Beat, Element, Em, Gauge, HandleId, Hue, Id, Inner, Rect, Scene, Shape, StorePart,
-        Style, Text, Tone,
+        Anchor, Beat, Element, Em, HandleId, Hue, Id, Inner, Rect, Scene, Shape, StorePart, Style,
+        Text, Tone,
     },
 };
 use engine::base::{Bytes, MachineId};
@@ -25,19 +25,13 @@ pub struct Bar {
 }
 
 impl Bar {
-    pub fn of_gauge(member: MachineId, gauge: Gauge, part: u64, whole: u64) -> Bar {
-        let ids = [Inner::Track(gauge).of(member), Inner::Level(gauge).of(member)];
-        Bar { ids, part, whole, hue: Hue::Grey }
-    }
-
     /// Draws it halfway down a frame.
     pub fn draw(self, painter: &Painter, scene: &mut Scene, frame: Rect) {
         let Bar { ids: [track, filling], part, whole, hue } = self;
         if frame.width() < painter.theme.px(MIN_BAR_WIDTH) {
             return;
         }
-        let height = if hue == Hue::Grey { painter.theme.gauge_height } else { painter.theme.dot };
-        let mut bar = frame.with_height(height);
+        let mut bar = frame.with_height(painter.theme.dot);
         scene.add(Element::new(track, bar, Shape::Round, Style::Band).beat(Beat::Store));
         let filled = f64::from(bar.width()) * part.min(whole) as f64 / whole.max(1) as f64;
         let level = bar.take_left(filled.ceil() as i32);
@@ -103,8 +97,7 @@ impl LeaseGauge<'_> {
         let ids = match key {
             Some(key) => [StorePart::Track(key.clone()), StorePart::Level(key.clone())]
                 .map(|it| it.of(member)),
-            None => [Inner::Track(Gauge::Lease(lease.id)), Inner::Level(Gauge::Lease(lease.id))]
-                .map(|it| it.of(member)),
+            None => [Inner::Track(lease.id), Inner::Level(lease.id)].map(|it| it.of(member)),
         };
         let whole = lease.ttl.unsigned_abs().saturating_mul(1_000_000);
         let hue = if left.us() <= whole / 100 * LOW_PERCENT { Hue::Alarm } else { Hue::Ink };

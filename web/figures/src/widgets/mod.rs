@@ -10,6 +10,7 @@
 //! | grey | down, or no longer needed |
 //! | an empty dotted outline | gone |
 //! | a folded corner | a file |
+//! | mint above, sand below | memory and disk |
 //!
 //! [`FreeSpace`] places every label, [`Message`] routes every message, and `scene/columns.rs` folds every axis.
 
@@ -18,7 +19,9 @@ mod client;
 mod disk;
 mod entry;
 mod flag;
+mod floors;
 mod free_space;
+mod key_block;
 mod key_line;
 mod lease;
 mod log;
@@ -33,7 +36,9 @@ mod wording;
 
 use crate::{
     read::entry::short_names::ShortNames,
-    scene::{ElementKind, Hue, Layer, Point, PointF, Polyline, Rect, Theme},
+    scene::{
+        Element, ElementKind, Hue, Id, Layer, Point, PointF, Polyline, Rect, Shape, Style, Theme,
+    },
     text::Words,
 };
 pub use axis::Numbers;
@@ -41,7 +46,9 @@ pub use client::{Bubble, ClientFigure, ClientFrames};
 pub use disk::{DatabaseRow, File, FileState};
 pub use entry::{DroppedEntries, EntryTile, Face, missing_entry};
 pub use flag::{Flag, last_segment};
+pub use floors::Floors;
 pub use free_space::FreeSpace;
+pub use key_block::KeyBlock;
 pub use key_line::{KeyLine, Marks, Wall, origin_of_revision};
 pub use lease::{Bar, LeaseGauge};
 pub use log::{Faces, Log};
@@ -87,6 +94,13 @@ pub fn tear(theme: &Theme, from: Point, to: Point) -> String {
 /// Returns the kind of an element that only one picture has.
 pub fn detail_id(layer: Layer, name: &str, nth: usize) -> ElementKind {
     ElementKind::Detail { layer, name: name.into(), nth }
+}
+
+/// Returns an arrow through some corners. One that your request has taken is blue and strong.
+pub fn arrow(id: Id, mut corners: Vec<Point>, hue: Hue) -> Element {
+    corners.dedup();
+    let line = Element::new(id, Rect::default(), Shape::Connector(corners), Style::Line);
+    line.hue(hue).classes(if hue == Hue::You { "taken" } else { "" })
 }
 
 /// Blue is for what you follow.

@@ -13,7 +13,7 @@ use crate::{
             label::Label,
             short_names::{Drawn, ShortNames, WrittenAt},
         },
-        inside::{leases::Lease, watchers::Group},
+        inside::{backend::Tile, leases::Lease, watchers::Group},
         log::{Entry, Safety},
         store::{Change, Generation, History},
     },
@@ -180,14 +180,20 @@ impl Sample {
     }
 
     pub fn row(&mut self, pet: &str, is_saved: bool, frame: Rect) {
-        let face = self.face(pet).with_glyph_size(frame.height() * 3 / 4);
+        let piece = Piece {
+            from: FIRST_REVISION,
+            to: FIRST_REVISION,
+            is_folded: false,
+            column: 0,
+            part: 0,
+            parts: 1,
+        };
+        let label = Label::of_put(&KEY.into(), Some(&pet.into()));
+        let tile = &Tile { piece, count: Some(1), rows: vec![(0, label)], is_doomed: false };
+        let member = MachineId::default();
         let (painter, scene) = self.painter();
-        scene.add(DatabaseRow { is_saved, hue: Hue::Ink }.element(
-            &painter,
-            id(),
-            vec![face],
-            frame,
-        ));
+        let row = DatabaseRow { member, tile, is_saved, is_yours: false, names_key: false };
+        scene.add(row.element(&painter, frame));
     }
 
     fn painter(&mut self) -> (Painter<'_>, &mut Scene) {

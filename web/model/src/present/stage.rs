@@ -7,12 +7,13 @@ use crate::state::{
     mode::Narrator,
     ui::{Room, level::Level, options::Options as UiOptions},
 };
-use account::{Account, cluster::frame::Frame, survey::recent_acts};
+use account::{Account, Part, cluster::frame::Frame, survey::recent_acts};
 use engine::lab::{
     lesson::{Figure, PicturePart, View},
     script::Clause,
 };
 use figures::{
+    gesture::Verb,
     omitted::{Diagram, Omitted},
     options::{Choice, HandleOptions, HandleVisibility, Opened, Options, Section, Selection},
     scene::{Point, Theme},
@@ -81,16 +82,15 @@ pub fn keys(state: &State) -> Option<&[String]> {
 
 /// Returns the member whose inside is shown, with the story that plays there.
 pub fn opened(state: &State) -> Option<Opened<'_>> {
-    if state.ui.level != Level::Member {
+    if !matches!(state.ui.level, Level::Member | Level::Part(_)) {
         return None;
     }
-    let (member, mode) = (state.member()?, state.mode());
-    let story = mode.story.filter(|it| it.story.member == member);
-    Some(Opened {
-        member,
-        story: story.map(|it| (&it.story, it.done)),
-        prefers_cards: mode.plot.is_some(),
-    })
+    let member = state.member()?;
+    let story = state
+        .mode()
+        .story
+        .filter(|it| it.story.member == member && state.ui.level == Level::Member);
+    Some(Opened { member, story: story.map(|it| (&it.story, it.done)) })
 }
 
 /// Returns true if a story or a lesson shows one moment at a time.
@@ -116,7 +116,7 @@ pub fn options<'a>(
     room: Room,
 ) -> Options<'a> {
     let (State { lab, ui, .. }, mode) = (state, state.mode());
-    let UiOptions { choice, half, unfolded, .. } = &ui.options;
+    let UiOptions { half, unfolded, .. } = &ui.options;
     let (world, composer) = (lab.timeline().world(), &lab.composer);
     let prompt = room.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y });
     let (is_guided, is_slide) = (is_guided(state, figure), is_slide(state));
@@ -135,7 +135,7 @@ pub fn options<'a>(
             names_roles: is_guided,
             ..section(state, figure.view)
         },
-        choice: Choice { key: choice.key.clone().or(composer.key.clone()), ..*choice },
+        choice: choice(state),
         selection: ui.member_menu.map_or(lab.selection, Selection::Member),
         half: *half,
         opened: opened(state),
@@ -160,6 +160,21 @@ pub fn options<'a>(
             theme.type_size
         },
         ..Options::new(words, theme)
+    }
+}
+
+/// Returns what the visitor has clicked. Until then, a picture is about the request that they're writing.
+fn choice(State { lab, ui, .. }: &State) -> Choice {
+    let (chosen, composer) = (ui.options.choice.clone(), &lab.composer);
+    let key = || chosen.key.clone().or(composer.key.clone());
+    match ui.level.part() {
+        None => Choice { key: key(), ..chosen },
+        Some(Part::KeyIndex) => {
+            let asked = composer.revision.filter(|_| composer.verb == Some(Verb::Get));
+            Choice { key: key(), at: chosen.at.or(asked), ..chosen }
+        }
+        Some(Part::Leases) => Choice { at: chosen.at.or(composer.lease), ..chosen },
+        Some(Part::Raft | Part::Wal | Part::Database | Part::Watchers | Part::Txn) => chosen,
     }
 }
 

@@ -11,7 +11,7 @@ impl Words {
         match label {
             Label::Cluster(action) => self.cluster_action(action),
             Label::Request(experiment) => self.play.experiment(experiment).into(),
-            Label::CloseUp(kind) => self.closeup.offer(kind).into(),
+            Label::CloseUp(kind) => self.play.offer(kind).into(),
             Label::Shortcut(shortcut) => self.shortcut(shortcut),
         }
     }

@@ -312,7 +312,7 @@ fn lists(words: Words, database: &Database) -> Html {
     let leases = database.leases.iter().map(|lease| {
         row(
             &format!("{:016x}", lease.id),
-            [words.leases.seconds(&lease.ttl.to_string()), lease.keys.to_string()],
+            [words.closeup.seconds(&lease.ttl.to_string()), lease.keys.to_string()],
         )
     });
     let columns =

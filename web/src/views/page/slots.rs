@@ -13,7 +13,8 @@ use crate::{
         export::Slide,
         figure::FigurePainter,
         pictures::{
-            inside::closeup,
+            content::why_down,
+            inside::{self, Tables},
             lanes, menus,
             pace::Pacer,
             programs::{self, ProgramsPicture},
@@ -29,7 +30,8 @@ use engine::{base::SmallSet, etcd::server::Request, lab::script::complete};
 use figures::{gesture::Verb, read::disks::Disks};
 use model::{
     present::{
-        pictures::closeup::offers::offers,
+        self,
+        pictures::offers::offers,
         prepared::PreparedCommand,
         requests::{List, Page, Requests},
         tools::{
@@ -39,7 +41,7 @@ use model::{
     },
     state::{
         State,
-        lab::Lab,
+        lab::{Lab, composer::requests},
         mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
         ui::{
@@ -218,7 +220,7 @@ impl Slots {
         parts
     }
 
-    /// Draws the ring, the rows, the lanes or the cards again, and leaves the rest of the page as it is.
+    /// Draws the ring, the rows, the lanes or a member again, and leaves the rest of the page as it is.
     pub fn redraw_picture(&self, view: &View) {
         self.picture.replace(self.members(view));
     }
@@ -245,7 +247,7 @@ impl Slots {
         self.pacer.borrow_mut().subjects = if is_told { view.claim.subjects() } else { Vec::new() };
     }
 
-    /// The ring, the rows, the lanes or the cards.
+    /// The ring, the rows, the lanes or a member.
     fn members(&self, View { words, state, frame, .. }: &View) -> Html {
         if state.ui.level == Level::Lanes {
             return lanes::stage(*words, state, frame, &mut self.pacer.borrow_mut(), &self.on);
@@ -278,34 +280,44 @@ impl Slots {
         let State { lab, ui, .. } = state;
         let Some(member) = state.member().and_then(|id| view.frame.member(id)) else { return };
 
-        let focus = &closeup::focus(state);
-        let (size, percent) = closeup::room(ui.stage.size());
-        let Some(source) = closeup::Source::new(words, measure::theme(), size, state, focus) else {
+        let (timeline, disks) = (lab.timeline(), &mut self.disks.borrow_mut());
+        let (size, percent) = inside::view::room(ui.stage.size());
+        let figure = present::stage::figure(state);
+        let options =
+            &present::stage::options(words.pictures(), measure::theme(), state, &figure, ui.stage);
+        let drawn = inside::close_up(state, &view.frame, part, size, options, disks);
+        let Some((mut close_up, machine)) = drawn.zip(timeline.world().machine(member.id)) else {
             return;
         };
-        let index = &mut self.read(lab).wal;
-        let mut close_up = source.draw(part, index);
-        let details = ui.options.tables.then(|| source.details(part, index));
+        let tables =
+            Tables { words, timeline, steps: lab.steps(), machine, choice: &options.choice };
+        let details = ui.options.tables.then(|| tables.of_part(part, disks));
 
         let mut pacer = self.pacer.borrow_mut();
-        let placement = closeup::Placement {
+        let placement = inside::view::Placement {
             words,
             part,
             member,
             omitted: model::present::stage::omitted(state),
-            has_txn: matches!(focus.request, Some(Request::Txn(_))) || state.verb() == Verb::Txn,
+            has_txn: matches!(requests(timeline).next(), Some(Request::Txn(_)))
+                || state.verb() == Verb::Txn,
             percent,
             has_tabs: !view.mode.has_text(),
             playing: pacer.show(words, std::mem::take(&mut close_up.scene), state),
             previous: pacer.previous.clone(),
             choose: self.on.reform(move |choice| Msg::Gesture(GestureMsg::Choose(part, choice))),
         };
-        parts.stage = closeup::stage(&close_up, &placement, details, &self.on);
+        parts.stage = inside::view::stage(&close_up, &placement, details, &self.on);
         parts.headline = html! { <h1>{ close_up.answer }</h1> };
-        parts.about = close_up.more;
+        let is_lost = close_up.more.is_empty() && !machine.is_up();
+        parts.about = if is_lost {
+            why_down(words, timeline.world(), member.id).into()
+        } else {
+            close_up.more
+        };
         parts.command = close_up.command;
         if !view.mode.has_text() {
-            parts.offers = offers(lab, source.machine, part, source.choice, index);
+            parts.offers = offers(lab, machine, part, &options.choice, &mut disks.wal);
         }
     }
 

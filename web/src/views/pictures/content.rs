@@ -2,11 +2,12 @@
 
 use account::cluster::{frame::Standing, members::standing};
 use engine::{base::MachineId, sim::World};
+use figures::read::closeup::records::RecordContent;
 use figures::{
     read::entry::content::{EntryContent, Through},
     text::bidi::isolate_arguments,
 };
-use model::{present::pictures::closeup::wal::RecordContent, text::Words};
+use model::text::Words;
 
 /// An entry in one line.
 pub(crate) fn entry(words: Words, content: &EntryContent) -> String {

@@ -1,10 +1,10 @@
 //! Puts pictures on the page, and lays out those that the crate `figures` doesn't.
 //!
 //! ```text
-//! stage                                 chooses a picture, and puts it on the page
-//! inside   lanes   programs   modules   each has a layout of its own for the widgets of `figures`
-//! menus   legend   spotlight            what works the same in all of them
-//! pace   player                         show a scene, and the way to the next one
+//! stage   inside               choose a picture or a close-up, and put it on the page
+//! lanes   programs             each has a layout of its own for the widgets of `figures`
+//! menus   legend   spotlight   what works the same in all of them
+//! pace   player                show a scene, and the way to the next one
 //! ```
 //!
 //! `views/pictures/player/` draws a scene's elements as SVG, at the pace that `views/pictures/pace.rs` chooses. It hands each
@@ -18,7 +18,6 @@ pub mod inside;
 pub mod lanes;
 pub mod legend;
 pub mod menus;
-pub mod modules;
 pub mod pace;
 pub mod player;
 pub mod programs;

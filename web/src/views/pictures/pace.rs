@@ -103,8 +103,8 @@ struct Place {
     is_recovery: bool,
     size: (u32, u32),
     sight: Sight,
-    /// A story changes between the cards and the rows without leaving its member.
-    has_cards: bool,
+    /// A story changes between the inside and the rows without leaving its member.
+    is_inside: bool,
 }
 
 impl Place {
@@ -119,7 +119,7 @@ impl Place {
             Pace::Begin
         } else if !is_same_run || self.moment < before.moment || self.done < before.done {
             Pace::Snap
-        } else if self.sight != before.sight || self.has_cards != before.has_cards {
+        } else if self.sight != before.sight || self.is_inside != before.is_inside {
             Pace::Unroll
         } else if self.is_recovery {
             Pace::Recovery
@@ -184,7 +184,7 @@ impl Pacer {
                 ui.stage.size()
             },
             sight: ui.sight(),
-            has_cards: scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some(),
+            is_inside: scene.find(&ElementKind::Inner(Inner::Disk).shared()).is_some(),
         };
         let mut playing = Playing::on(screen, scene, lab);
         let Playing { timing, can_move, .. } = playing;

@@ -31,11 +31,10 @@ pub fn add(words: Words, scene: &mut Scene, highlight: &Highlight, world: &World
     let mut lit = highlight.proven.map_or(Vec::new(), |clause| stage.about(clause));
     // without a word, an old entry that is lit would look new
     let is_old = highlight.is_old_entry;
-    // the bar of peers has no room for words, and a phone has its switch beside it
-    let has_peers = scene.find(&ElementKind::Inner(Inner::Outline).shared()).is_some();
+
     let notes: Vec<Element> = lit
         .iter()
-        .filter(|entry| is_old && (!has_peers || entry.id.member == stage.member))
+        .filter(|_| is_old)
         .filter_map(|entry| note(scene, entry, words.rows.nothing_new))
         .collect();
     for (member, label) in highlight.labels {
@@ -141,14 +140,9 @@ pub struct Stage<'a> {
 impl<'a> Stage<'a> {
     /// Returns the elements with this label, at one member or at any.
     pub fn labelled(&self, member: Option<MachineId>, label: &str) -> Vec<&'a Element> {
-        // these only repeat what's beside them, or name members in passing
-        let is_aside = |kind: &ElementKind| {
-            matches!(
-                kind,
-                ElementKind::Inner(Inner::Recipient) | ElementKind::Store(StorePart::Others)
-            )
-        };
-        self.at(member, |element| says(element, label) && !is_aside(&element.id.kind))
+        // this only names members in passing
+        let aside = ElementKind::Store(StorePart::Others);
+        self.at(member, |element| says(element, label) && element.id.kind != aside)
     }
 
     /// Returns the elements that show what a clause is about. A fold shows nothing, and if one of its members is missing, none count.
@@ -329,7 +323,7 @@ fn is_value(element: &Element, key: &str, value: Option<&str>) -> bool {
 fn is_printed(element: &Element, output: &str) -> bool {
     let is_answer =
         matches!(element.id.kind, ElementKind::Request(_)) && element.beat == Beat::Answer;
-    let is_event = matches!(element.id.kind, ElementKind::Inner(Inner::Event(_)))
-        && element.style == Style::Solid;
+    let is_event = matches!(element.id.kind, ElementKind::Inner(Inner::Event(..)))
+        && element.beat == Beat::Answer;
     (is_answer || is_event) && output.lines().any(|line| says(element, line))
 }

@@ -8,7 +8,7 @@
 //!              (n2)[   …  [cat] ┆dog┆             pet ( cat >   old ]
 //! ```
 //!
-//! `layout` places the cards, and the other files put widgets on them. `machine` is a single member with its memory and its disk.
+//! `layout` places the cards, and the other files put widgets on them.
 //!
 //! # Adding an element to the rows
 //!
@@ -20,7 +20,6 @@ mod arrows;
 mod clients;
 mod handles;
 mod layout;
-mod machine;
 mod messages;
 mod notes;
 mod store;
@@ -40,7 +39,6 @@ use crate::{
 use account::{cluster::frame::Role, request::Flag};
 pub use layout::figure_height;
 use layout::{Layout, MIN_COLUMNS, RowFrames, Sizes};
-pub use machine::{is_machine, machine_height};
 
 struct Drawing<'a> {
     painter: Painter<'a>,
@@ -65,10 +63,6 @@ pub fn draw(
     handles: Option<&mut HandleBuilder>,
 ) -> (Rows, Scene) {
     let (omitted, width) = (hints.omitted, hints.stage.width());
-    if let Some(opened) = source.opened.filter(|it| it.story.is_none()) {
-        let hints = &hints.grown(|theme| machine_height(theme, omitted, width));
-        return machine::draw(source, opened.member, hints, options, disks, handles);
-    }
 
     let members = omitted.shown_members(source.frame.members.len());
     let mut hints = hints.grown(|theme| figure_height(theme, members, omitted, width));
@@ -137,7 +131,7 @@ fn log_widths(painter: &Painter, sizes: &Sizes, rows: &Rows) -> Vec<i32> {
 }
 
 /// Returns how many columns to read, so that those of these widths would fit a frame.
-fn fewer(count: usize, widths: &[i32], frame: Rect, tile: i32) -> usize {
+pub(super) fn fewer(count: usize, widths: &[i32], frame: Rect, tile: i32) -> usize {
     let excess = widths.iter().sum::<i32>() - frame.width();
     if excess <= 0 {
         return count;
@@ -147,7 +141,7 @@ fn fewer(count: usize, widths: &[i32], frame: Rect, tile: i32) -> usize {
 }
 
 /// Returns the edges of columns in a frame. If they don't fit, the widest ones get less.
-fn edges(widths: Vec<i32>, frame: Rect) -> Vec<i32> {
+pub(super) fn edges(widths: Vec<i32>, frame: Rect) -> Vec<i32> {
     let capped = |most: i32| widths.iter().map(move |width| most.min(*width));
     let most = (0..=frame.width()).rev().find(|most| capped(*most).sum::<i32>() <= frame.width());
     Scale::edges(frame.left, capped(most.unwrap_or(0)))

@@ -6,10 +6,26 @@ use crate::read::{
     entry::label::Label,
     store::{Change, Keys, view::StoreView},
 };
+use engine::base::Bytes;
 
 impl Rows {
     pub fn short_names(&self) -> ShortNames {
+        self.short_names_with([], [])
+    }
+
+    /// Also names what a close-up draws besides the rows.
+    pub fn short_names_with<'a>(
+        &self,
+        labels: impl IntoIterator<Item = &'a Label>,
+        keys: impl IntoIterator<Item = &'a Bytes>,
+    ) -> ShortNames {
         let mut drawn = Drawn::default();
+        for label in labels {
+            drawn.add_label(label, WrittenAt::Unknown);
+        }
+        for key in keys {
+            drawn.add(key, None, WrittenAt::Unknown);
+        }
         // a key keeps its name in a picture that has no room for the others
         for key in &self.keys {
             drawn.add(key, None, WrittenAt::Unknown);
@@ -43,9 +59,6 @@ impl Rows {
                 for (_, label) in &tile.rows {
                     drawn.add_label(label, WrittenAt::Revision(tile.piece.to));
                 }
-            }
-            for event in inside.stream.iter().flat_map(|stream| &stream.events) {
-                drawn.add_label(&event.label, WrittenAt::Unknown);
             }
         }
         ShortNames::new(&drawn).with_clients(&self.client_names)

@@ -7,7 +7,7 @@ use engine::{
     etcd::{
         backend::{Bucket, schema},
         mvcc::{Revision, Store, store::Row},
-        server::{EntryData, EtcdServer, Request},
+        server::EtcdServer,
         snap,
     },
 };
@@ -16,14 +16,10 @@ use engine::{
 pub struct Backend {
     pub batch: Vec<Tile>,
     pub file: Vec<Tile>,
-    /// The rows of leases that are new in the batch, and those in the file.
-    pub leases_in_batch: usize,
-    pub leases_in_file: usize,
+
     /// The last entry that the file has.
     pub index: Index,
-    /// As in etcd's `dbSizeInUse`, the pages that the last commit replaced are still in use.
-    pub used_pages: u64,
-    pub free_pages: u64,
+
     /// The size of the file.
     pub bytes: u64,
 }
@@ -61,23 +57,7 @@ impl Reader<'_> {
             Some(server) => server.commits().committed.max(server.consistent_index()),
             None => schema::consistent_index(store.backend()).0,
         };
-        let lessor = self.member.at(Facet::Leases);
-        let leases = lessor.store().map_or(0, |store| store.backend().count(Bucket::Lease));
-        let has_leases = leases > 0 || self.focus.lease.is_some();
-        let granted =
-            lessor.server().filter(|_| has_leases).map_or(0, |it| granted_after(it, index));
-        let (size, in_use) = store.backend().sizes();
-        let page = store.backend().file().map_or(1, |db| db.page_size());
-        Ok(Backend {
-            batch,
-            file,
-            leases_in_batch: granted.max(0) as usize,
-            leases_in_file: leases.saturating_add_signed(-granted),
-            index,
-            bytes: size,
-            used_pages: in_use / page,
-            free_pages: (size - in_use) / page,
-        })
+        Ok(Backend { batch, file, index, bytes: store.backend().sizes().0 })
     }
 }
 
@@ -119,19 +99,6 @@ fn count_large_fold(store: &Store, file: &mut [Tile], batch: &[Tile]) {
     if let Some(fold) = file.iter_mut().find(|tile| tile.count.is_none() && large == 1) {
         fold.count = store.backend().count(Bucket::Key).checked_sub(counted);
     }
-}
-
-/// Returns how many more leases were granted than revoked in the last applied entries after `index`.
-fn granted_after(server: &EtcdServer, index: Index) -> isize {
-    let log = &server.raft().raft.raft_log;
-    let entries =
-        (index + 1..=server.applied()).rev().take(100).filter_map(|at| log.entry(at).ok());
-    let changes = entries.map(|entry| match EntryData::decode(entry) {
-        Ok(EntryData::Request(it)) if matches!(it.request, Request::LeaseGrant(_)) => 1,
-        Ok(EntryData::Request(it)) if matches!(it.request, Request::LeaseRevoke(_)) => -1,
-        _ => 0,
-    });
-    changes.sum()
 }
 
 /// The most rows of one revision that are named.

@@ -1,18 +1,16 @@
 //! What an opened member has beyond its log and its key index: the WAL, the batch and the database, watchers and leases.
 
 pub mod backend;
-pub mod cues;
 pub mod leases;
 pub mod wal;
 pub mod watchers;
 
-use super::{Blank, Contents, Rows, Source, log::Entry, staging::Facet};
+use super::{Blank, Contents, log::Entry, staging::Facet};
 use crate::scene::columns::Column;
-use account::{request::Request, survey::recent_acts};
 use engine::{
     base::{Index, MachineId, Time},
     etcd::raft,
-    lab::{insight::story::Focus, script::TERMINAL},
+    lab::insight::story::Focus,
 };
 
 /// The opened member.
@@ -27,23 +25,8 @@ pub struct Inside {
     /// The last entry of its newest snapshot.
     pub snapshot: Option<Index>,
     pub backend: Result<backend::Backend, Blank>,
-    /// What goes to the followed client, or else to one that is behind.
-    pub stream: Option<watchers::Stream>,
-    pub leases: leases::Leases,
-}
 
-/// Returns your newest request. In a figure, its answer stays when a crash or a restart follows.
-pub fn your_request(source: &Source, rows: &Rows) -> Option<Request> {
-    let drawn = rows.requests().find(|request| request.client == TERMINAL);
-    if drawn.is_some() || rows.script.is_some() {
-        return drawn.cloned();
-    }
-    let start = source.section.start?;
-    let mut acts = recent_acts(source.timeline).take_while(|act| act.moment > start);
-    let act =
-        acts.find(|it| it.action.client() == Some(TERMINAL) && it.action.request().is_some())?;
-    Request::followed(source.timeline, Some(act.moment))
-        .filter(|request| request.began == act.moment && request.has_ended())
+    pub leases: leases::Leases,
 }
 
 /// Reads the opened member into the columns of the rows.
@@ -67,7 +50,7 @@ impl Reader<'_> {
             wal: self.wal(),
             snapshot: self.member.machine.and_then(wal::snapshot),
             backend: self.backend(),
-            stream: self.stream(),
+
             leases: self.leases().unwrap_or_default(),
         }
     }

@@ -26,8 +26,6 @@ pub struct Wal {
     /// The segments with lower numbers are released.
     pub locked: u64,
     pub segment_bytes: u64,
-    /// Released segments are deleted while there are more files than this. 0 keeps them all.
-    max_wals: u64,
 }
 
 /// One file of the WAL.
@@ -39,36 +37,9 @@ pub struct Segment {
     pub bytes: u64,
 }
 
-/// What becomes of a segment.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SegmentState {
-    /// It's released, and the next purge deletes it.
-    Doomed,
-    Released,
-    Needed,
-    Written,
-}
-
 impl Wal {
-    pub fn state(&self, segment: &Segment) -> SegmentState {
-        let newer = self.segments.iter().filter(|other| other.seq > segment.seq).count();
-        match newer {
-            0 => SegmentState::Written,
-            _ if segment.seq >= self.locked => SegmentState::Needed,
-            _ if (1..=newer as u64).contains(&self.max_wals) => SegmentState::Doomed,
-            _ => SegmentState::Released,
-        }
-    }
-
     pub fn percent_full(&self, segment: &Segment) -> u64 {
         (segment.bytes * 100 / self.segment_bytes.max(1)).min(100)
-    }
-}
-
-impl Segment {
-    /// A real name has sixteen hex digits for this number, and as many for the first index.
-    pub fn file_name(&self) -> String {
-        format!("{:x}.wal", self.seq)
     }
 }
 
@@ -100,7 +71,6 @@ impl Reader<'_> {
             segments,
             locked: held.iter().find(|segment| segment.locked).map_or(0, |segment| segment.seq),
             segment_bytes: member.world.scenario().segment_bytes,
-            max_wals: member.at(Facet::Segments).machine.map_or(0, |it| it.max_wals()),
         })
     }
 }

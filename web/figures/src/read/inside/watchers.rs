@@ -1,12 +1,6 @@
-//! A member's watchers, and the events that one of their clients was sent.
+//! A member's watchers, by their groups.
 
-use super::{Reader, backend::rows};
-use crate::read::{
-    Contents, Piece,
-    entry::label::{self, Label},
-    pieces,
-    staging::Facet,
-};
+use crate::read::{Contents, entry::label, staging::Facet};
 use engine::{
     base::{Bytes, Peer, SmallMap},
     etcd::{
@@ -95,51 +89,6 @@ impl Cursor {
     }
 }
 
-/// What goes to one client.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Stream {
-    pub client: ClientId,
-    pub is_unread: bool,
-    /// The responses that wait in the member.
-    pub buffered: usize,
-    pub buffer_max: usize,
-    pub events: Vec<Event>,
-}
-
-/// The first event in a column.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Event {
-    pub piece: Piece,
-    pub label: Label,
-    pub has_arrived: bool,
-}
-
-impl Reader<'_> {
-    pub(super) fn stream(&self) -> Option<Stream> {
-        let slowest = || Some(Watchers::read(self.member, self.focus).cursors.first()?.client);
-        let client = self.focus.watcher.or_else(slowest)?;
-        let member = self.member.at(Facet::Events);
-        let server = member.server()?;
-        let (_, watcher) = server.watches().newest_of(Peer::Client(client))?;
-        let state = member.world.client(client)?;
-        let watches = state.requests.values().flat_map(|request| request.stream.watches());
-        let heard = watches.filter_map(|watch| watch.heard).max().unwrap_or(0);
-        let sent = pieces(self.revisions, &[heard], watcher.min_revision - 1);
-        let events = sent.into_iter().filter_map(|piece| {
-            let rows =
-                rows(server.store(), piece.from.max(watcher.first_revision.0), piece.to, SEARCHED);
-            let row = rows.into_iter().find(|row| is_watched(&watcher.watched, &row.kv.key))?;
-            Some(Event { piece, label: Label::of_row(&row), has_arrived: piece.to <= heard })
-        });
-        let buffer =
-            self.member.at(Facet::Buffer).server()?.watches().watchable().stream(watcher.stream);
-        let buffered = buffer.map_or(0, |stream| stream.queue.len());
-        let buffer_max = server.watches().watchable().queue_max();
-        let is_unread = state.is_paused() || state.requests.values().any(|it| it.is_stalled());
-        Some(Stream { client, is_unread, buffered, buffer_max, events: events.collect() })
-    }
-}
-
 pub fn is_watched(watched: &Watched, key: &Bytes) -> bool {
     match watched {
         Watched::Key(watched) => key == watched,
@@ -154,8 +103,6 @@ fn client_of(server: &EtcdServer, watcher: &Watcher) -> Option<ClientId> {
 
 /// The most watchers of a group that are shown.
 const CURSORS: usize = 3;
-/// The rows of a fold in which an event is looked for.
-const SEARCHED: usize = 16;
 
 /// The group of the store that a watcher is in.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -1,7 +1,7 @@
 //! The words inside a member.
 
 use crate::{
-    read::{inside::watchers::Group, staging::CardId},
+    read::{inside::watchers::Group, staging::MemberPart},
     words,
 };
 use engine::base::MachineId;
@@ -11,7 +11,7 @@ words! {
     pub struct InsideWords {
         name(member: MachineId): "The inside of {member}";
         open(part: &str): "Open the close-up: {part}";
-        card_name(CardId): {
+        part_name(MemberPart): {
             Requests => "Requests",
             Log => "Raft log",
             Leases => "Leases",
@@ -23,7 +23,7 @@ words! {
         };
         /// For screen readers.
         spoken(zone: &str, summary: &str, action: &str): "{zone}: {summary}. {action}";
-        purpose(CardId): {
+        purpose(MemberPart): {
             Requests => "Your request waits here for its answer.",
             Log => "Every write, in the order that the members agree on.",
             Wal => "The log’s copy that survives a crash.",
@@ -36,7 +36,6 @@ words! {
         memory: "memory";
         disk: "disk";
         memory_gone: "memory is gone";
-        not_saved: ["not saved", "yet"];
         newest_changes: "Newest changes";
         read_back: "read back from the WAL";
         lost_here: "was lost here";
@@ -116,5 +115,20 @@ words! {
             1 => "{used} page in use, {free} free",
             _ => "{used} pages in use, {free} free",
         };
+        not_saved: "not saved yet";
+        entry(index: u64): "entry {index}";
+        new_entry: "a new entry";
+        forwards: ["forward to the leader", "to the leader", "forward"];
+        asks_leader: ["ask for the read index", "read index"];
+        sends: ["send to all", "send"];
+        persists: ["write, and fsync", "fsync"];
+        applies_when_told: ["apply, once the leader says that it’s committed", "apply, once committed", "apply"];
+        applies_with_majority: ["apply, once a majority has it on disk", "apply, once committed", "apply"];
+        saved: "saved";
+        saved_later: "saved later";
+        looks_up: ["find the key’s revision", "look it up"];
+        fetches: ["read that row", "read"];
+        reads_back: ["read back from the WAL", "read back"];
+        rebuilds: ["rebuilt from the rows", "rebuilt"];
     }
 }

@@ -1,7 +1,9 @@
 //! English, with one group of words per file. English declares the words that every other language must have.
 
+mod closeup;
 mod handles;
 mod inside;
+mod modules;
 mod ring;
 mod rows;
 mod stage;
@@ -10,8 +12,10 @@ mod store;
 crate::groups! {
     /// The pictures' words, grouped by where they stand.
     pub struct Groups {
+        closeup: closeup::CloseUpWords,
         handles: handles::HandleWords,
         inside: inside::InsideWords,
+        modules: modules::ModulesWords,
         ring: ring::RingWords,
         rows: rows::RowsWords,
         stage: stage::StageWords,

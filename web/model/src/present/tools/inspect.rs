@@ -1,14 +1,13 @@
 //! What the panels share: their member, and what the visitor has chosen in them.
 
 use super::journal_index::JournalIndex;
-use crate::present::pictures::{closeup::wal_index::WalIndex, programs::history::ClientHistory};
+use crate::present::pictures::programs::history::ClientHistory;
 use account::cluster::frame::Role;
 use engine::{lab::insight::monitor::Monitor, sim::timeline::Timeline};
 
 /// What was read for the last picture. It's kept only to avoid reading it again.
 #[derive(Clone, Default, Debug)]
 pub struct Read {
-    pub wal: WalIndex,
     pub clients: ClientHistory,
     pub journal: JournalIndex,
     pub warnings: JournalIndex,

@@ -131,7 +131,7 @@ impl State {
         if self.ui.level.part().is_some() && self.lab.timeline().acts_in_all() != acts {
             // a close-up follows your last request
             self.ui.options.choice =
-                Choice { is_expanded: self.ui.options.choice.is_expanded, ..Choice::default() };
+                Choice { layer: self.ui.options.choice.layer, ..Choice::default() };
         }
         if !had_twin && self.lab.session.twin.is_some() {
             self.show(Level::Cluster); // only this level has room for both runs

@@ -9,6 +9,7 @@ use crate::state::{
     ui::{Sight, level::Level},
 };
 use account::Part;
+use engine::lab::lesson::CloseUpLayer;
 use engine::{
     base::MachineId,
     lab::{
@@ -145,7 +146,8 @@ impl LessonSession {
         let figure = self.figure();
         let at = figure.revision.filter(|_| self.sight().level == Level::Part(Part::KeyIndex));
         let key = figure.key.as_deref().map(Into::into);
-        Choice { key, at, is_expanded: self.shows(View::LeaseHeap), ..Choice::default() }
+        let layer = if self.shows(View::LeaseHeap) { CloseUpLayer::Heap } else { figure.layer };
+        Choice { key, at, layer, ..Choice::default() }
     }
 
     /// Returns the steps of a story that the picture goes through.

@@ -2,7 +2,7 @@
 
 use account::{Part, steps::Zoom};
 use engine::{base::MachineId, etcd::etcdctl::parse::value::node, lab::lesson::View};
-use figures::read::staging::CardId;
+use figures::read::staging::MemberPart;
 
 /// The picture on the stage. `UiState::member` says which member it's about.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -152,16 +152,15 @@ impl From<View> for Level {
 }
 
 impl Level {
-    /// Returns what a click on a card opens.
-    pub fn of_card(card_id: CardId) -> Level {
-        match card_id {
-            CardId::Requests => Level::Part(Part::Raft),
-            CardId::Log => Level::Rows,
-            CardId::Leases => Level::Part(Part::Leases),
-            CardId::Wal => Level::Part(Part::Wal),
-            CardId::Watchers => Level::Part(Part::Watchers),
-            CardId::Keys => Level::Part(Part::KeyIndex),
-            CardId::Batch | CardId::Database => Level::Part(Part::Database),
+    /// Returns what a click on a part of a member opens.
+    pub fn of_part(part: MemberPart) -> Level {
+        match part {
+            MemberPart::Requests | MemberPart::Log => Level::Part(Part::Raft),
+            MemberPart::Leases => Level::Part(Part::Leases),
+            MemberPart::Wal => Level::Part(Part::Wal),
+            MemberPart::Watchers => Level::Part(Part::Watchers),
+            MemberPart::Keys => Level::Part(Part::KeyIndex),
+            MemberPart::Batch | MemberPart::Database => Level::Part(Part::Database),
         }
     }
 

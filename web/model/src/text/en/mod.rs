@@ -3,7 +3,6 @@
 mod alerts;
 mod answers;
 mod ask;
-mod closeup;
 mod deck;
 mod disks;
 mod export;
@@ -50,7 +49,6 @@ figures::groups! {
         signs: signs::SignsWords,
         time: time::TimeWords,
         lanes: pictures::lanes::LanesWords,
-        modules: pictures::modules::ModulesWords,
         terminal: terminal::TerminalWords,
         inspect: inspect::InspectWords,
         answers: answers::AnswersWords,
@@ -61,7 +59,6 @@ figures::groups! {
         disks: disks::DisksWords,
         export: export::ExportWords,
         files: files::FilesWords,
-        closeup: closeup::CloseUpWords,
         raft: raft::RaftWords,
         play: play::PlayWords,
         wal: wal::WalWords,

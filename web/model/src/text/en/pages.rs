@@ -1,20 +1,15 @@
 //! The close-up of the database and its pages.
 
-use crate::present::pictures::closeup::pages::MetaState;
-use engine::{base::Index, etcd::bolt::PageKind};
+use engine::etcd::bolt::PageKind;
+use figures::read::closeup::pages::MetaState;
 use figures::words;
 
 words! {
     /// The Pages panel.
     pub struct PagesWords {
-        none: "There’s no intact database on this disk.";
         pages(pages: u64): { 1 => "{pages} page of 4 KiB", _ => "{pages} pages of 4 KiB" };
         in_use: "in use";
         file: "file";
-        quota: "quota";
-        quota_hint: "The quota counts the size of the file, not the part in use. A compaction frees pages, but \
-            only a defragmentation makes the file smaller. Beyond the quota, etcd raises the NOSPACE \
-            alarm and refuses every put, while deletes still work.";
         kinds(PageKind): {
             Meta => "meta",
             Freelist => "free list",
@@ -39,18 +34,6 @@ words! {
             Writing => "being written, and next to be the database",
             Older => "the previous tree, overwritten next",
         };
-        entry(index: Index): "entry {index}";
-        entries(from: Index, to: Index): "entries {from} to {to}";
-        behind(entries: &str): "Applied, but not completely in the file yet: {entries}. After a crash now, the \
-            log would bring that back.";
-        writing_pages(txid: u64, entries: &str): "Transaction {txid} is writing new pages beside those in use. \
-            A crash now would leave the old tree, and the log would bring back {entries}.";
-        writing_meta(txid: u64): "The pages of transaction {txid} are on disk. Now a meta page makes them the \
-            database. A crash would leave the old tree or the new one, never half of one.";
-        defrag(size: &str): "All rows are being copied to a new file of {size}. The member applies no entries \
-            until that file replaces this one. A crash now would leave this one.";
-        down(next: Index): "The process is down. When it starts, it finds this tree and continues in the log \
-            at entry {next}.";
         deleted: "deleted";
         bucket: "bucket";
         row: "row";
@@ -59,7 +42,6 @@ words! {
         count: "entries";
         number: "no.";
         state: "state";
-        leads_to(page: u64): "page {page}";
         bytes: "The first bytes of the page";
         meta(page: usize, txid: u64, root: u64, state: &str): "Meta page {page}, transaction {txid}, root at page {root}: {state}.";
     }

@@ -1,5 +1,6 @@
 //! Playing without typing: the composer, the handles, what a click explains, and what to try next.
 
+use crate::present::pictures::offers::OfferKind;
 use crate::{present::experiment::Experiment, state::lab::composer::LeaseRequest};
 use figures::{
     gesture::{Verb, pointed::Form},
@@ -119,5 +120,37 @@ words! {
         if_unchanged: "if it’s unchanged";
         race: "two clients race";
         unchanged_note: "Run it twice. The first write changes the key, so the second one fails.";
+        offer(OfferKind): {
+            Write => "Write",
+            Restart => "Restart it",
+            SlowFollower => "Slow a follower",
+            FastFollower => "Speed it up again",
+            HandOver => "Hand over",
+            TakeOver => "Let it lead",
+            CrashLeader => "Crash the leader",
+            FillSegment => "Fill it",
+            PowerCut => "Cut the power",
+            FlipBit => "Flip a bit",
+            FlipBack => "Flip it back",
+            Delete => "Delete the key",
+            Recreate => "Create it again",
+            Compact => "Compact",
+            FillPages => "Fill pages",
+            Defragment => "Defragment",
+            Watch => "Add a watcher",
+            WatchPast => "Watch the past",
+            StopReading => "Stop reading",
+            FillQueue => "Fill its queue",
+            ReadAgain => "Read again",
+            Grant => "Grant a lease",
+            Attach => "Add a key",
+            LetTimePass => "Let it run",
+            KeepAlive => "Keep it alive",
+            Revoke => "Revoke it",
+            SkipToEnd => "Skip to its end",
+            Race => "Let two clients race for a lock",
+            RaceAgain => "Delete the lock, and race again",
+        };
+        other_member: "Another member";
     }
 }

@@ -9,14 +9,7 @@ use figures::words;
 words! {
     /// The Raft panel, and the contents of log entries.
     pub struct RaftWords {
-        election_timer_hint: "Every message from the leader resets it. When it runs out, the member starts an \
-            election. Its length is random, so two members rarely start at the same time.";
-        timer(elapsed: u64, timeout: u64): "{elapsed}/{timeout} ticks";
         config: "Configuration";
-        joint_leaves: "There are two configurations at once, and everything needs a quorum of both. The leader \
-            leaves the joint configuration automatically once it’s applied.";
-        joint_stays: "There are two configurations at once, and everything needs a quorum of both, until an \
-            empty change is proposed and committed.";
         voters: "voters";
         voters_incoming: "incoming voters";
         voters_outgoing: "outgoing voters";

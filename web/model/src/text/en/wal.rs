@@ -1,15 +1,11 @@
 //! The close-up of the WAL.
 
-use crate::present::pictures::closeup::wal::RecordKind;
 use engine::base::{Index, Term};
 use figures::{text::Span, words};
 
 words! {
     /// The WAL panel.
     pub struct WalWords {
-        empty: "Nothing is written yet.";
-        /// The list of segments. Each one is named by its number and its first entry.
-        segments: "Segments";
         start(at: &str): "Its last start, at {at}";
         start_new: "The disk was empty, so it started with a new log and a new database.";
         start_broken(path: &str): "{path} can’t be read. It’s set aside, and the member looks for an older one.";
@@ -37,23 +33,6 @@ words! {
             Reading the disk takes no time here.";
         safe: "kept";
         lost: "lost";
-        kinds(RecordKind): {
-            Metadata => "metadata",
-            Entry => "entry",
-            State => "hard state",
-            Crc => "crc",
-            Snapshot => "snapshot",
-            Damaged => "damaged",
-        };
-        /// A record's kind in at most five letters.
-        kinds_short(RecordKind): {
-            Metadata => "meta",
-            Entry => "entry",
-            State => "state",
-            Crc => "crc",
-            Snapshot => "snap",
-            Damaged => "✕",
-        };
         crc: "crc";
         offset: "offset";
         kind: "record";

@@ -1,8 +1,8 @@
 //! The size of a figure's picture. It follows from the lesson's file and the window's width, so nothing has to play for it.
 
-use crate::views::pictures::{inside, modules};
+use account::Part;
 use figures::{
-    layouts::{members, ring, roles, rows, store},
+    layouts::{closeup, inside, members, modules, ring, roles, rows, store},
     omitted::{Diagram, Omitted},
     scene::Theme,
 };
@@ -69,10 +69,11 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
         Level::Cluster if drawn(omitted) <= 3 && !is_narrow(width) => SMALL_RING_HEIGHT,
         Level::Rows => rows(omitted),
         Level::Terms => TERMS_AXIS_HEIGHT + TERMS_ROW_HEIGHT * drawn(omitted) as i32,
-        Level::Member if rows::is_machine(omitted) => rows::machine_height(theme, omitted, width),
-        // a story is in the rows while it's between members
-        Level::Member => inside::figure_height(theme, omitted, width).max(rows(omitted)),
-        Level::Cluster | Level::Lanes | Level::Programs | Level::Part(_) | Level::Tool(_) => most,
+        Level::Member => inside::height(theme, omitted, drawn(omitted), width),
+        Level::Part(Part::Raft) => rows(omitted).max(closeup::height(theme, width)),
+        Level::Part(Part::Leases) => most,
+        Level::Part(_) => closeup::height(theme, width),
+        Level::Cluster | Level::Lanes | Level::Programs | Level::Tool(_) => most,
     };
     let chosen = chosen.map(|level| (level, Omitted::default()));
     plan.views.into_iter().chain(chosen).map(of_view).max().unwrap_or(most).min(most)

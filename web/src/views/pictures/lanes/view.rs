@@ -10,7 +10,7 @@ use crate::{
     },
     views::pictures::{
         details::detail,
-        inside::closeup,
+        inside::view::visible_room,
         pace::{Pacer, Playing},
         player::Player,
     },
@@ -63,7 +63,7 @@ pub fn stage(
     let body = if ui.options.tables {
         tables(words, &view).iter().map(|it| detail(it, text.show)).collect()
     } else {
-        let (size, percent) = closeup::visible_room(ui.stage.size());
+        let (size, percent) = visible_room(ui.stage.size());
         let scene = super::scene(words, measure::theme(), &view, frame, size);
         // an arrow can't glide, so nothing else does either
         let Playing { scene, timing, .. } = pacer.show(words, scene, state);

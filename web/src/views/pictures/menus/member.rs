@@ -58,7 +58,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
         ),
     ];
     if let Some(part) = state.ui.level.part() {
-        groups.insert(0, Group::folded(words.closeup.other_member, members(frame, member.id, on)));
+        groups.insert(0, Group::folded(words.play.other_member, members(frame, member.id, on)));
         groups.push(Group::folded(words.story.of_card, stories(words, part, on)));
     }
     let anchor =

@@ -247,8 +247,8 @@ fn resting(element: &Element) -> Html {
 
 /// Returns the name by which a lesson's term finds a part of a member.
 fn part(kind: &ElementKind) -> Option<&'static str> {
-    let ElementKind::Inner(Inner::Zone(card_id)) = kind else { return None };
-    MapPart::opening(Level::of_card(*card_id)).map(|part| part.name)
+    let ElementKind::Inner(Inner::Zone(part)) = kind else { return None };
+    MapPart::opening(Level::of_part(*part)).map(|part| part.name)
 }
 
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.

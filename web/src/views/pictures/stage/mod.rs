@@ -6,25 +6,12 @@ mod ring_view;
 mod table;
 mod view;
 
-use super::{inside, modules};
-use account::{Account, cluster::frame::Frame};
-use engine::{
-    base::MachineId,
-    lab::lesson::{Figure, View},
-    sim::World,
-};
+use super::inside::view::HEAD;
+use account::cluster::frame::Frame;
 use figures::{
     Picture,
-    gesture::Verb,
-    handles::HandleBuilder,
-    layouts::{LayoutHints, rows::is_machine},
-    options::{Opened, Options},
-    read::{
-        Source,
-        disks::Disks,
-        log::Agreement,
-        staging::{CardId, is_between_members, stays_inside},
-    },
+    options::Options,
+    read::{disks::Disks, log::Agreement, staging::Scope},
     scene::{Em, Theme},
 };
 use model::{
@@ -51,14 +38,18 @@ pub fn picture(
     disks: &mut Disks,
 ) -> Picture {
     // beside a second run, the ring has only half of the stage
-    let room = if state.ui.level == Level::Cluster { state.ui.ring_room() } else { state.ui.stage };
+    let mut room =
+        if state.ui.level == Level::Cluster { state.ui.ring_room() } else { state.ui.stage };
+    if has_tabs(state) {
+        room.height = room.height.saturating_sub(HEAD as u32);
+        room.prompt = room.prompt.map(|(x, y)| (x, y - HEAD));
+    }
     let options = stage::options(words.pictures(), theme, state, &stage::figure(state), room);
-    picture_with(words, state, frame, room, &options, disks)
+    picture_with(state, frame, room, &options, disks)
 }
 
 /// The same in any room, and with any options.
 pub fn picture_with(
-    words: Words,
     state: &State,
     frame: &Frame,
     room: Room,
@@ -70,78 +61,19 @@ pub fn picture_with(
     let min_width = if is_ring { 0 } else { options.theme.px(MIN_WIDTH) };
     let size = ((room.width as i32).max(min_width), room.height as i32);
 
-    let subjects: &[CardId] = match options.opened {
-        Some(opened) if state.mode().step.directs_picture => {
-            subjects_of_lesson(account.timeline.world(), opened.member)
-        }
-        _ if state.lab.composer.verb == Some(Verb::Watch) => &[CardId::Watchers],
-        _ => &[],
-    };
-    let mode = state.mode();
-    let inside = inside::Options {
-        words,
-        subjects,
-        has_subject: stage::is_guided(state, &figure),
-        has_client: mode.is_figure,
-        fills_stage: stage::is_slide(state),
-    };
-    draw(account, &figure, size, options, inside, disks.of_record(state.lab.record_id))
-}
-
-/// Draws a member's cards and its modules, and leaves any other figure to [`figures::draw`].
-pub fn draw(
-    account: Account,
-    figure: &Figure,
-    size: (i32, i32),
-    options: &Options,
-    inside: inside::Options,
-    disks: &mut Disks,
-) -> Picture {
-    let source = &Source::new(account, figure, options);
-    let hints = || LayoutHints::new(source, size, options);
-    let has_cards =
-        |it: &Opened| shows_cards(it) && (it.story.is_some() || !is_machine(source.omitted));
-
-    if figure.view == View::Modules {
-        let (rows, scene) = modules::draw(inside.words, source, &hints(), disks);
-        Picture::new(source, rows, scene, None)
-    } else if let Some(opened) = source.opened.filter(has_cards) {
-        let hints = inside::Hints { layout: hints(), options: inside };
-        inside::draw(source, opened, &hints, disks, HandleBuilder::new(account, options))
-    } else {
-        figures::draw(account, figure, size, options, disks)
-    }
+    figures::draw(account, &figure, size, options, disks.of_record(state.lab.record_id))
 }
 
 /// Returns the level that is on the stage. A member's story is in the rows while it's between members.
 pub fn shown_level(state: &State) -> Level {
-    let has_cards = model::present::stage::omitted(state).diagram.is_none();
-    if has_cards && opened(state).is_some_and(|opened| !shows_cards(&opened)) {
-        Level::Rows
-    } else {
-        state.ui.level
-    }
+    let is_between = opened(state).is_some_and(|opened| opened.scope() == Scope::Between);
+    if is_between && stage::omitted(state).diagram.is_none() { Level::Rows } else { state.ui.level }
 }
 
-fn shows_cards(opened: &Opened) -> bool {
-    opened.story.is_none_or(|(story, done)| {
-        !is_between_members(story, done) || opened.prefers_cards && stays_inside(story, done)
-    })
-}
-
-/// Returns the cards that a lesson opens a member for, if it tells no story. For the logs it would
-/// show the rows, and it only sets up watchers or leases in order to talk about them.
-fn subjects_of_lesson(world: &World, member: MachineId) -> &'static [CardId] {
-    let Some(server) = world.machine(member).and_then(|machine| machine.server.as_ref()) else {
-        return &[CardId::Database, CardId::Wal];
-    };
-    if server.watches().watchable().watchers().next().is_some() {
-        &[CardId::Watchers, CardId::Database]
-    } else if !server.lessor().is_empty() {
-        &[CardId::Leases, CardId::Keys]
-    } else {
-        &[CardId::Keys, CardId::Database]
-    }
+/// Returns true if the tabs of a member's close-ups stand above the picture. A text or a story leads the way itself.
+fn has_tabs(state: &State) -> bool {
+    let mode = state.mode();
+    state.ui.level == Level::Member && !mode.has_text() && !mode.is_figure && mode.story.is_none()
 }
 
 /// Returns in one sentence how far the logs agree.

@@ -1,12 +1,13 @@
 //! Puts the picture on the page: the player with the right pace, and the entry that you've chosen.
 
-use super::{picture, summary, table::terms_tables, tables};
+use super::{has_tabs, picture, summary, table::terms_tables, tables};
 use crate::{
     browser::measure,
     ui::{icon, send},
     views::pictures::{
         content,
         details::detail,
+        inside::view::{HEAD, header},
         menus::actions,
         pace::{Pacer, Playing},
         player::Player,
@@ -18,12 +19,11 @@ use figures::{
     gesture::subject,
     layouts::FormFactor,
     options::{Choice, Half, HandleVisibility, Selection},
-    read::{Rows, disks::Disks, log::Chosen},
+    read::{Rows, closeup::txn::request_at, disks::Disks, log::Chosen},
     scene::{Axis, ElementKind, Id, Inner, Ring},
     text::names,
 };
 use model::{
-    present::pictures::closeup::txn::request_at,
     state::{
         State,
         msg::{GestureMsg, Msg},
@@ -36,7 +36,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The rows, the cards or their tables, in the room that the stage has.
+/// The rows, a member or their tables, in the room that the stage has.
 pub fn stage(
     words: Words,
     state: &State,
@@ -53,6 +53,11 @@ pub fn stage(
     let Picture { rows, scene, gestures, form_factor } =
         picture(words, measure::theme(), state, frame, disks);
     let open = rows.inside.as_ref().map(|inside| inside.member);
+    let header = open
+        .filter(|_| has_tabs(state))
+        .and_then(|id| frame.member(id))
+        .map(|it| header(words, it, on));
+    let height = ui.stage.height as i32 - if header.is_some() { HEAD } else { 0 };
     let body = if *is_table {
         let tables = if ui.level == Level::Terms {
             terms_tables(words, &rows, &state.lab)
@@ -69,7 +74,7 @@ pub fn stage(
         let name =
             open.map_or_else(|| summary(words, rows.agreement), |member| words.inside.name(member));
         html! {
-            <div class={classes!("drawn", (scene.height > ui.stage.height as i32 || scene.width > ui.stage.width as i32).then_some("scrolls"))}>
+            <div class={classes!("drawn", (scene.height > height || scene.width > ui.stage.width as i32).then_some("scrolls"))}>
                 // a new width brings a new player, which unrolls the ring at that size
                 <Player key={ui.stage.width} {scene} {name} {pace} opening={pacer.circles()} {timing} member_attribute="data-row"
                     open={on.reform(|member| Msg::Select(Selection::Member(member)))}
@@ -79,6 +84,7 @@ pub fn stage(
     };
     html! {
         <section class="rows-view" aria-label={words.rows.name} data-open={open.map(|member| member.to_string())}>
+            { for header }
             if let (FormFactor::Narrow(shown), false) = (form_factor, *is_table || ui.level == Level::Terms) { { halves(words, state, shown, on) } }
             if !is_table { { logs_switch(words, state, &rows, form_factor, on) } }
             { body }
@@ -100,7 +106,7 @@ fn choose(rows: &Rows, options: &Options, on: &Callback<Msg>) -> Callback<Id> {
             ElementKind::Ring(Ring::Packet(packet)) => {
                 return Msg::Select(Selection::Packet(packet));
             }
-            ElementKind::Inner(Inner::Zone(card_id)) => return Msg::Show(Level::of_card(card_id)),
+            ElementKind::Inner(Inner::Zone(part)) => return Msg::Show(Level::of_part(part)),
             ElementKind::Member => return Msg::MemberMenu(member),
             ElementKind::Request(began) => return Msg::Follow(began),
             ElementKind::Cuts => return Msg::Show(Level::Cluster),

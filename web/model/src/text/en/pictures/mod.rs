@@ -1,5 +1,4 @@
 //! The words in the pictures of the whole cluster.
 
 pub mod lanes;
-pub mod modules;
 pub mod programs;

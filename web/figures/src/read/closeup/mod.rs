@@ -1,0 +1,11 @@
+//! What the close-ups show of a member, beyond the rows.
+
+pub mod key_read;
+pub mod lanes;
+pub mod lease_chart;
+pub mod pages;
+pub mod records;
+pub mod segments;
+pub mod trees;
+pub mod txn;
+pub mod wal_index;

@@ -1,0 +1,79 @@
+//! A few keys of one member, one below the other: each with its name and its line.
+
+use super::{KeyLine, Marks, Painter, Wall};
+use crate::{
+    read::{
+        entry::label::{self, Label},
+        store::{History, Keys},
+    },
+    scene::{Anchor, Element, ElementKind, Em, Origin, Rect, Scale, Scene, Text},
+};
+use engine::base::{Bytes, MachineId};
+
+const MAX_BAND_HEIGHT: Em = Em(3.3);
+
+pub struct KeyBlock<'a> {
+    pub member: MachineId,
+    pub keys: &'a Keys,
+    /// Those of `keys` that get a line, from the top.
+    pub histories: &'a [&'a History],
+    /// The names stand to the left of it.
+    pub scale: Scale<'a>,
+    pub marks: Marks,
+    /// The changes that are blue.
+    pub lit: &'a [(Bytes, i64)],
+    /// Where a new change comes from.
+    pub origin: Origin,
+}
+
+impl KeyBlock<'_> {
+    /// Returns the room that the names of some keys need, up to a limit.
+    pub fn names_width(painter: &Painter, histories: &[&History], most: i32) -> i32 {
+        let width = |history: &&History| painter.theme.width(&name(painter, history, most));
+        histories.iter().map(width).max().unwrap_or(0) + painter.theme.padding
+    }
+
+    /// Returns the band of a line, counted from the top.
+    pub fn band(&self, painter: &Painter, position: usize, frame: Rect) -> Rect {
+        let line = frame.row(position, self.histories.len());
+        let height = (line.height() - painter.theme.gap).min(painter.theme.px(MAX_BAND_HEIGHT));
+        line.with_height(height)
+    }
+
+    /// Returns where a living generation ends.
+    pub fn end_x(&self, painter: &Painter) -> i32 {
+        let newest = self.keys.pieces.last().map(|it| self.scale.piece(*it, Rect::default()).right);
+        newest.unwrap_or(self.scale.left) + painter.theme.padding
+    }
+
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, frame: Rect) {
+        let (theme, &KeyBlock { member, scale, marks, .. }) = (&painter.theme, self);
+        Wall { member, compacted: self.keys.compacted, scale }.draw(painter, scene, frame);
+        for (position, history) in self.histories.iter().copied().enumerate() {
+            let (key, band) = (&history.key, self.band(painter, position, frame));
+            let place = Rect { right: scale.left - theme.gap, ..band };
+            let id = ElementKind::Key(key.clone()).of(member);
+            let title = theme.label(id, &name(painter, history, place.width()), place, Anchor::End);
+            let title = title.aliases(Label::of_put(key, None).aliases());
+            scene.add(Element { hint: label::key(key), ..title });
+
+            let lit = self.lit.iter().filter(|(lit, _)| lit == key).map(|(_, revision)| *revision);
+            let (end_x, origin) = (self.end_x(painter), self.origin.clone());
+            KeyLine {
+                member,
+                history,
+                scale,
+                marks,
+                end_x,
+                lit: lit.collect(),
+                removed: &[],
+                origin,
+            }
+            .draw(painter, scene, band);
+        }
+    }
+}
+
+fn name(painter: &Painter, history: &History, width: i32) -> Text {
+    painter.theme.fit(painter.key_wordings(&history.key).map(Text::bold), width)
+}

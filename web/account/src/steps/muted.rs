@@ -15,12 +15,14 @@ pub struct Muted {
     pub members: bool,
     /// The figure only has this member's store, or its inside.
     pub lone_member: Option<MachineId>,
+    /// It doesn't draw the other members either.
+    pub peers: bool,
 }
 
 impl Muted {
     pub(super) fn has(self, step: &Step, zoom: Zoom) -> bool {
         let kind = &step.kind;
-        // a figure without cards can't show what's loaded into which
+        // a figure of the cluster can't show what's loaded into which
         let is_bookkeeping =
             matches!(
                 kind,
@@ -32,9 +34,14 @@ impl Muted {
             || matches!(kind, StepKind::Follows { .. } | StepKind::Mismatch { .. });
 
         let is_local = kind.is_recovery() || matches!(kind, StepKind::Applied { .. });
-        let is_elsewhere = is_local && self.lone_member.is_some_and(|it| it != step.member);
+        let is_of_client = kind.command().is_some()
+            || matches!(kind, StepKind::Sent { .. } | StepKind::Answered { .. } | StepKind::Failed { .. });
+        let is_elsewhere = (is_local || self.peers && !is_of_client)
+            && self.lone_member.is_some_and(|it| it != step.member);
+        let names_peer = is_upkeep || matches!(kind, StepKind::Forwarded | StepKind::AsksReadIndex);
 
         is_elsewhere
+            || self.peers && names_peer
             || self.upkeep && is_upkeep
             || self.elections && step.is_lone_election()
             || self.bookkeeping && is_bookkeeping

@@ -48,7 +48,9 @@ impl KeyBlock<'_> {
 
     pub fn draw(&self, painter: &Painter, scene: &mut Scene, frame: Rect) {
         let (theme, &KeyBlock { member, scale, marks, .. }) = (&painter.theme, self);
-        Wall { member, compacted: self.keys.compacted, scale }.draw(painter, scene, frame);
+        // what the key index has kept before the wall is still in use
+        let is_shaded = self.marks != Marks::Revisions;
+        Wall { member, compacted: self.keys.compacted, scale, is_shaded }.draw(painter, scene, frame);
         for (position, history) in self.histories.iter().copied().enumerate() {
             let (key, band) = (&history.key, self.band(painter, position, frame));
             let place = Rect { right: scale.left - theme.gap, ..band };

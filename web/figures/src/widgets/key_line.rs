@@ -277,20 +277,21 @@ pub struct Wall<'a> {
     pub member: MachineId,
     pub compacted: i64,
     pub scale: Scale<'a>,
+    pub is_shaded: bool,
 }
 
 impl Wall<'_> {
     /// Returns the shaded part of a frame, if it has one.
     pub fn draw(&self, painter: &Painter, scene: &mut Scene, frame: Rect) -> Option<Rect> {
-        let Wall { member, compacted, scale } = *self;
+        let Wall { member, compacted, scale, is_shaded } = *self;
         if compacted <= 0
             || scale.columns.first().is_none_or(|Column { from, .. }| compacted < *from)
         {
             return None;
         }
         let past = Rect { left: scale.left, right: scale.start_of(compacted), ..frame };
-        let shade =
-            Element::new(ElementKind::Compacted.of(member), past, Shape::Box(0), Style::Veil);
+        let style = if is_shaded { Style::Veil } else { Style::Clear };
+let shade = Element::new(ElementKind::Compacted.of(member), past, Shape::Box(0), style);
         scene.add(
             shade
                 .hue(Hue::Grey)

@@ -3,6 +3,7 @@
 use super::headline::change::ChangeKind;
 use crate::state::{
     State,
+    lab::Lab,
     lesson::{
         figure::{Control, FigureRun},
         session::{LessonSession, Phase},
@@ -21,7 +22,7 @@ use engine::{
         server::{Request, Response, WatchSay},
     },
     lab::{
-        lesson::{Playback, View},
+        lesson::{CaptionStart, Playback, View, WrittenCaption},
         script::{TERMINAL, syntax::parse::parse_for_any},
     },
     sim::{
@@ -35,6 +36,8 @@ use figures::{omitted::Omitted, read::entry::label};
 #[derive(Clone, PartialEq, Debug)]
 pub enum Caption<'a> {
     Empty,
+    /// A sentence from the lesson's file.
+    Written(&'a str),
     /// The commands that the button is going to play.
     Commands(String),
     Step(&'a Step),
@@ -108,6 +111,9 @@ impl<'a> Caption<'a> {
         if session.answers.has_acted {
             return Caption::Headline;
         }
+        if let Some(text) = written(session, lab, control).filter(|_| !state.ui.is_chosen) {
+            return Caption::Written(text);
+        }
         if state.waits_for_reader() && session.phase() == Phase::AtTask && control.stops.is_empty()
         {
             return Caption::Stopped;
@@ -129,10 +135,16 @@ impl<'a> Caption<'a> {
                 session.shows(View::Store),
             )
         } else if control.run == Some(FigureRun::Commands) {
-            Caption::Commands(played_commands(session))
+            Caption::of_commands(played_commands(session))
         } else {
             Caption::Empty
         }
+    }
+
+    /// A line that only someone who knows the shell can read is left out.
+    fn of_commands(line: String) -> Caption<'a> {
+        let needs_shell = ["$", "<<", "`", "; do "].iter().any(|sign| line.contains(sign));
+        if needs_shell { Caption::Empty } else { Caption::Commands(line) }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "any other step keeps its headline")]
@@ -145,7 +157,7 @@ impl<'a> Caption<'a> {
         if let Some(line) = step.kind.command() {
             let act = timeline.acts().iter().rfind(|act| act.moment == step.moment);
             let told = act.and_then(|act| Caption::of_action(act, timeline));
-            return told.unwrap_or_else(|| Caption::Commands(line.into()));
+            return told.unwrap_or_else(|| Caption::of_commands(line.into()));
         }
 
         match step.kind {
@@ -296,6 +308,26 @@ impl Reply {
             Answer::Failed { .. } => (Reply::Error, ""),
         }
     }
+}
+
+/// Returns the last of the author's captions that applies to the slider's place.
+fn written<'a>(session: &'a LessonSession, lab: &Lab, control: &Control) -> Option<&'a str> {
+    let has_result = session.is_after();
+    // the slider of a result also goes back to what led to the question
+    let lead_in = session.figure_of(false).captions.iter().filter(|it| has_result && it.from != CaptionStart::End);
+    let is_last = !control.is_playing && control.stop + 1 >= control.stops.len();
+    let story = session.story_cursor.as_ref();
+    let story_step = story.and_then(|it| it.story.steps[..it.done].last()).map(|it| it.kind.name());
+
+    let applies = |caption: &&WrittenCaption| match &caption.from {
+        CaptionStart::Start => control.stop == 0,
+        CaptionStart::Clause(clause) => {
+            clause.holds(lab.timeline(), session.answers.began.unwrap_or(0))
+        }
+        CaptionStart::StoryStep(name) => story_step.as_deref() == Some(name),
+        CaptionStart::End => is_last,
+    };
+    lead_in.chain(&session.figure().captions).rfind(applies).map(|it| it.text.as_str())
 }
 
 /// Returns the step's actions that its button plays, or else its waits.

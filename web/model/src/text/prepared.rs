@@ -1,5 +1,6 @@
 //! The labels of prepared commands.
 
+use crate::present::pictures::offers::OfferKind;
 use super::Words;
 use crate::{
     present::{menus::ClusterAction, prepared::Label},
@@ -56,6 +57,7 @@ impl Words {
             Shortcut::FillBuffer(client, _) => text.fill_buffer(client),
             Shortcut::ReadAgain(client) => text.read_again(client),
             Shortcut::FillSegment(_) => text.fill_segment.into(),
+            Shortcut::TakeSnapshot(_) => self.play.offer(OfferKind::Snapshot).into(),
         }
     }
 }

@@ -19,6 +19,12 @@ use model::{
 };
 use yew::prelude::*;
 
+/// The lessons of “Inside a member”, in their order.
+pub(super) fn route(props: &LearnProps) -> Html {
+    let lessons = props.library.route().map(|lesson| topic::lesson(props, lesson));
+    html! { <ol class="items sheet">{ for lessons }</ol> }
+}
+
 /// All challenges, the easiest first.
 pub(super) fn challenges(props: &LearnProps) -> Html {
     let LearnProps { words, library, on, .. } = props;

@@ -87,6 +87,7 @@ fn heading(props: &LearnProps) -> (&str, Html) {
     let (title, lead) = match props.page {
         _ if let Some(topic) = props.topic() => return (&topic.title, still(&topic.summary)),
         LearnPage::Topics | LearnPage::Topic(_) => (text.motto, text.about),
+        LearnPage::Inside => (text.route, text.route_lead),
         LearnPage::Challenges => (text.all_challenges, text.challenges_lead),
         LearnPage::Glossary => (text.glossary, text.glossary_lead),
         LearnPage::Messages => (text.messages, text.messages_lead),
@@ -108,6 +109,7 @@ fn stage(props: &LearnProps) -> Html {
     match page {
         _ if let Some(topic) = props.topic() => topic::page(props, topic),
         LearnPage::Topics | LearnPage::Topic(_) => topic::cards(props),
+        LearnPage::Inside => lists::route(props),
         LearnPage::Challenges => lists::challenges(props),
         LearnPage::Glossary => lists::reference(props, GLOSSARY),
         LearnPage::Messages => lists::reference(props, MESSAGES),
@@ -115,7 +117,7 @@ fn stage(props: &LearnProps) -> Html {
     }
 }
 
-/// The lesson to begin or to continue with, and the two minutes.
+/// The lesson to begin or to continue with, the route after the first one, and the two minutes.
 fn beginnings(LearnProps { words, library, on, .. }: &LearnProps) -> Html {
     let text = &words.learn;
     let card = match library.next_to_read() {
@@ -146,6 +148,7 @@ fn beginnings(LearnProps { words, library, on, .. }: &LearnProps) -> Html {
             if let Some(first) = first {
                 <button class="door" onclick={open(first, 0, on)}>{ text.first_lesson }</button>
             }
+            <button class="door" data-page={LearnPage::Inside.name()} onclick={send(on, Msg::Learn(LearnMsg::Show(LearnPage::Inside)))}>{ text.route_door }</button>
             { two_minutes(*words, on) }
         </>
     }

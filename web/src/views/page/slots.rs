@@ -14,7 +14,7 @@ use crate::{
         figure::FigurePainter,
         pictures::{
             content::why_down,
-            inside::{self, Tables},
+            inside::{self, Tables, view::Heading},
             lanes, menus,
             pace::Pacer,
             programs::{self, ProgramsPicture},
@@ -281,7 +281,13 @@ impl Slots {
         let Some(member) = state.member().and_then(|id| view.frame.member(id)) else { return };
 
         let (timeline, disks) = (lab.timeline(), &mut self.disks.borrow_mut());
-        let (size, percent) = inside::view::room(ui.stage.size());
+        let omitted = present::stage::omitted(state);
+        let heading = match view.mode.has_text() {
+            true if view.mode.is_figure && omitted.details => Heading::None,
+            true => Heading::Answer,
+            false => Heading::Tabs,
+        };
+        let (size, percent) = inside::view::room(ui.stage.size(), heading);
         let figure = present::stage::figure(state);
         let options =
             &present::stage::options(words.pictures(), measure::theme(), state, &figure, ui.stage);
@@ -298,11 +304,11 @@ impl Slots {
             words,
             part,
             member,
-            omitted: model::present::stage::omitted(state),
+            omitted,
             has_txn: matches!(requests(timeline).next(), Some(Request::Txn(_)))
                 || state.verb() == Verb::Txn,
             percent,
-            has_tabs: !view.mode.has_text(),
+            heading,
             playing: pacer.show(words, std::mem::take(&mut close_up.scene), state),
             previous: pacer.previous.clone(),
             choose: self.on.reform(move |choice| Msg::Gesture(GestureMsg::Choose(part, choice))),

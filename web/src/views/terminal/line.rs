@@ -172,6 +172,9 @@ fn streams(words: Words, parts: &[(Stream, Text)], exit: u8, why: Option<Html>) 
         match stream {
             Stream::Out if is_help => folded(words.terminal.manual, text),
             Stream::Lab if is_help => text.lines().map(listed).collect(),
+            Stream::Out if let Some((earlier, newest)) = split_events(text) => html! {
+                <div class="stdout">{ folded(words.terminal.earlier_events, earlier) }{ printed(newest) }</div>
+            },
             Stream::Out => {
                 html! { <div class="stdout">{ without_flags(words, text) }</div> }
             }
@@ -219,6 +222,14 @@ fn hinted(words: Words, hint: &Hint) -> String {
         Hint::SeeJobs => text.see_jobs,
     }
     .to_string()
+}
+
+/// Splits a watch's output before its newest event, if it would fill the terminal.
+fn split_events(text: &str) -> Option<(&str, &str)> {
+    const KINDS: [&str; 2] = ["PUT\n", "DELETE\n"];
+    let is_flood = text.len() > LONG && KINDS.iter().any(|kind| text.starts_with(kind));
+    let newest = KINDS.iter().filter_map(|kind| text.rfind(&format!("\n{kind}"))).max()?;
+    is_flood.then(|| (&text[..newest], &text[newest + 1..]))
 }
 
 /// Text that few people need, folded below a title.

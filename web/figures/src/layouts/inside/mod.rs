@@ -132,9 +132,8 @@ impl Drawing<'_> {
 
         // the arrows have fixed places, and all words take the room that is left
         let mut space = FreeSpace::new(Rect::from_size(scene.width, scene.height));
-        for element in
-            scene.elements.iter().filter(|it| !it.captions.is_empty() || it.takes.is_some())
-        {
+        let is_vacant = |it: &Element| matches!(it.id.kind, ElementKind::Inner(Inner::Vacant(_)));
+        for element in scene.elements.iter().filter(|it| !it.captions.is_empty() || it.takes.is_some() || is_vacant(it)) {
             space.reserve(element.rect);
         }
         let legs = self.legs(scene);

@@ -1,4 +1,4 @@
-//! The two or three things to try in each close-up. Each is a few ordinary commands.
+//! The few things to try in each close-up. Each is a few ordinary commands.
 
 use crate::{
     present::prepared::PreparedCommand,
@@ -57,6 +57,7 @@ pub enum OfferKind {
     TakeOver,
     CrashLeader,
     FillSegment,
+    Snapshot,
     PowerCut,
     FlipBit,
     FlipBack,
@@ -104,7 +105,7 @@ pub fn offers(
     let can_write =
         leader(world).is_some() && !needs_login(world) && is_running_voter(world, machine.id);
     let found = match (part, &machine.server) {
-        (Part::Wal, _) => offers.of_wal(index),
+        (Part::Wal, _) => return offers.of_wal(index).into_iter().flatten().collect(),
         (_, None) => [Some(offers.power()), None, None],
         _ if !can_write => return Vec::new(),
         (Part::Raft, Some(server)) => offers.of_raft(server),
@@ -189,9 +190,10 @@ impl Offers<'_> {
         [write, speed, followers.first().map(|it| move_to(OfferKind::HandOver, it))]
     }
 
-    fn of_wal(&self, index: &mut WalIndex) -> [Option<PreparedCommand>; 3] {
+    fn of_wal(&self, index: &mut WalIndex) -> [Option<PreparedCommand>; 4] {
         let fill = self.shortcut(OfferKind::FillSegment, Shortcut::FillSegment(self.machine.id));
-        [fill, Some(self.power()), self.flip(index)]
+        let snapshot = self.shortcut(OfferKind::Snapshot, Shortcut::TakeSnapshot(self.machine.id));
+        [fill, snapshot, Some(self.power()), self.flip(index)]
     }
 
     /// Damages the newest entry that is on the disk, or undoes that.

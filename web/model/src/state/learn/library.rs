@@ -11,6 +11,9 @@ use engine::lab::lesson::{
 };
 use std::rc::Rc;
 
+/// The lessons of the route “Inside a member”, in its order.
+const ROUTE: [&str; 7] = ["12-a-put", "13-a-get", "18-generations", "20-the-batch", "25-segments", "26-unsynced", "19-one-ready"];
+
 /// Everything that the page knows about the course.
 #[derive(Clone, Default, PartialEq)]
 pub struct Library {
@@ -86,11 +89,17 @@ impl Library {
         self.course.as_deref().map_or(&[], |course| &course.topics)
     }
 
-    /// Returns the first lesson, the main lesson of each topic, and then the others.
+    /// Returns the lessons of the route “Inside a member”.
+    pub fn route(&self) -> impl Iterator<Item = &Rc<Lesson>> {
+        ROUTE.iter().filter_map(|name| self.named(name))
+    }
+
+    /// Returns the first lesson, the route, the main lesson of each topic, and then the others.
     pub fn reading_order(&self) -> impl Iterator<Item = &Rc<Lesson>> {
         let main = self.topics().iter().filter_map(|topic| topic.lessons.first());
         let more = self.topics().iter().flat_map(|topic| topic.lessons.iter().skip(1));
-        self.named(FIRST_LESSON).into_iter().chain(main).chain(more)
+        let others = main.chain(more).filter(|lesson| !ROUTE.contains(&lesson.name.as_str()));
+        self.named(FIRST_LESSON).into_iter().chain(self.route()).chain(others)
     }
 
     /// Returns the step at which the reader has stopped in a lesson, or else its first.

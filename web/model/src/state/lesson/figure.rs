@@ -13,7 +13,7 @@ use crate::state::{
     msg::LessonMsg,
     ui::level::Level,
 };
-use account::steps::Muted;
+use account::{Part, steps::Muted};
 use engine::{
     base::Time,
     lab::lesson::{PicturePart, View},
@@ -186,7 +186,9 @@ impl State {
         let Some(session) = session.filter(|_| !self.ui.is_chosen) else { return Muted::default() };
 
         let without = &session.written().figure.without;
-        let is_alone = session.shows(View::Store) || session.shows(View::Inside);
+        let part = session.sight().level.part();
+        let is_inside = session.shows(View::Inside);
+        let is_alone = session.shows(View::Store) || is_inside || part.is_some();
         Muted {
             elections: without.contains(&PicturePart::Terms),
             bookkeeping: without.contains(&PicturePart::Indexes),
@@ -194,6 +196,7 @@ impl State {
                 && session.views()[0].level.is_overview(),
             members: session.shows(View::Store),
             lone_member: if is_alone { session.sight().member } else { None },
+            peers: is_inside && without.contains(&PicturePart::Log) || part.is_some_and(|it| it != Part::Raft),
         }
     }
 

@@ -5,6 +5,8 @@ pub enum LearnPage {
     #[default]
     Topics,
     Topic(TopicId),
+    /// The route through the lessons on a member's parts.
+    Inside,
     Challenges,
     Glossary,
     Messages,
@@ -33,7 +35,7 @@ impl TopicId {
 }
 
 impl LearnPage {
-    /// Those that are about no single topic.
+    /// Those that every page of *Learn* but a topic links to.
     pub const OTHERS: [LearnPage; 4] =
         [LearnPage::Challenges, LearnPage::Glossary, LearnPage::Messages, LearnPage::Teachers];
 
@@ -45,7 +47,7 @@ impl LearnPage {
 
     /// A name that isn't known leads to the list of topics.
     pub fn named(name: &str) -> LearnPage {
-        let mut all = TopicId::ALL.map(LearnPage::Topic).into_iter().chain(LearnPage::OTHERS);
+        let mut all = TopicId::ALL.map(LearnPage::Topic).into_iter().chain([LearnPage::Inside]).chain(LearnPage::OTHERS);
         all.find(|page| page.name() == name).unwrap_or_default()
     }
 }

@@ -67,5 +67,8 @@ words! {
         sign_database: "Database";
         sign_new: "new";
         sign_runs: "runs";
+        route: "Inside a member";
+        route_door: "Then: Inside a member";
+        route_lead: "Seven lessons that follow the first one. They open one member, and take its parts in turn: the ways of a put and a get, the key index, the database, the WAL, the watchers and Raft’s loop.";
     }
 }

@@ -105,5 +105,6 @@ words! {
         failed_requests(count: &str): "{count} failed";
         earlier_requests: "Earlier requests";
         later_requests: "Later requests";
+        earlier_events: "earlier events";
     }
 }

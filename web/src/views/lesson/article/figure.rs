@@ -114,6 +114,7 @@ pub fn caption_text(words: Words, state: &State, caption: Caption, headline: &st
     let text = &words.steps;
     match caption {
         Caption::Empty => String::new(),
+        Caption::Written(text) => text.into(),
         Caption::Commands(line) => line,
         Caption::Step(step) => words.step_headline(step),
         Caption::YouSend(member) => text.you_send(member),

@@ -1,5 +1,6 @@
 //! The size of a figure's picture. It follows from the lesson's file and the window's width, so nothing has to play for it.
 
+use crate::views::pictures::inside::view::{FOOT, HEAD};
 use account::Part;
 use figures::{
     layouts::{closeup, inside, members, modules, ring, roles, rows, store},
@@ -55,6 +56,7 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
     let theme = &Theme::estimated();
     let drawn = |omitted: Omitted| omitted.shown_members(plan.members);
     let rows = |omitted| rows::figure_height(theme, drawn(omitted), omitted, width);
+    let heading = |omitted: Omitted| if omitted.details { 0 } else { HEAD + FOOT };
     let of_view = |(level, omitted): (Level, Omitted)| match level {
         _ if let Some(diagram) = omitted.diagram => match diagram {
             Diagram::Roles => roles::height(theme, drawn(omitted), omitted, width),
@@ -70,9 +72,9 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
         Level::Rows => rows(omitted),
         Level::Terms => TERMS_AXIS_HEIGHT + TERMS_ROW_HEIGHT * drawn(omitted) as i32,
         Level::Member => inside::height(theme, omitted, drawn(omitted), width),
-        Level::Part(Part::Raft) => rows(omitted).max(closeup::height(theme, width)),
+        Level::Part(Part::Raft) => rows(omitted).max(closeup::height(theme, width)) + heading(omitted),
         Level::Part(Part::Leases) => most,
-        Level::Part(_) => closeup::height(theme, width),
+        Level::Part(_) => closeup::height(theme, width) + heading(omitted),
         Level::Cluster | Level::Lanes | Level::Programs | Level::Tool(_) => most,
     };
     let chosen = chosen.map(|level| (level, Omitted::default()));

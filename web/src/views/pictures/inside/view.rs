@@ -29,7 +29,7 @@ use yew::prelude::*;
 /// The height of the line above the picture, as in `static/styles/levels/close-up.css`.
 pub const HEAD: i32 = 42;
 /// The gap above the trail.
-const FOOT: i32 = 6;
+pub const FOOT: i32 = 6;
 const CIRCLE: i32 = 32;
 /// The pictures are made for this room. A larger stage gets larger type, up to this percentage.
 const USUAL: (i32, i32) = (996, 512);
@@ -37,9 +37,20 @@ const MAX_PERCENT: i32 = 150;
 const LARGEST: (i32, i32) = (1300, 640);
 
 /// Returns the size to draw in, and the percentage by which it's enlarged.
-pub fn room(stage: (u32, u32)) -> ((i32, i32), i32) {
-    let ((width, height), percent) = visible_room(stage);
+pub fn room((width, height): (u32, u32), heading: Heading) -> ((i32, i32), i32) {
+    let unused = if heading == Heading::None { HEAD + FOOT } else { 0 };
+    let ((width, height), percent) = visible_room((width, height + unused as u32));
     ((width, height.max(LEAST.1)), percent)
+}
+
+/// What stands above the picture, beside its member.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Heading {
+    Tabs,
+    /// A text leads the way, so the line has the close-up's name and its answer.
+    Answer,
+    /// There's no such line, because a figure's caption says what there is to see.
+    None,
 }
 
 /// Returns the same for a picture that knows its own least height.
@@ -59,8 +70,7 @@ pub struct Placement<'a> {
 
     /// How much the scene is enlarged.
     pub percent: i32,
-    /// Without them, the line above the picture has its answer.
-    pub has_tabs: bool,
+    pub heading: Heading,
     /// Transactions are no part of a member, so they only have a tab while you send them.
     pub has_txn: bool,
     pub playing: Playing,
@@ -75,7 +85,7 @@ pub fn stage(
     details: Option<Vec<Detail>>,
     on: &Callback<Msg>,
 ) -> Html {
-    let Placement { words, part, member, has_tabs, .. } = *placement;
+    let Placement { words, part, member, heading, .. } = *placement;
     let (name, is_table) = (words.inspect.part(part), details.is_some());
     let body = match &details {
         Some(details) => details.iter().map(|it| detail(it, name)).collect(),
@@ -86,18 +96,20 @@ pub fn stage(
 
     html! {
         <section class="close-up" data-close-up={part.name()}>
-            <header>
-                { member_button(words, member, placement.omitted, on) }
-                if has_tabs {
-                    { tabs(words, Some(part), placement.has_txn, on) }
-                } else {
-                    <h2>{ name }<span>{ &close_up.answer }</span></h2>
-                }
-                if is_table && part == Part::Wal {
-                    <button class="quiet" id="wal-copy" title={words.wal.copy_title}
-                        onclick={send(on, Msg::Keep(Keep::CopyWal(member.id)))}>{ words.wal.copy }</button>
-                }
-            </header>
+            if heading != Heading::None {
+                <header class="parts">
+                    { member_button(words, member, placement.omitted, on) }
+                    if heading == Heading::Tabs {
+                        { tabs(words, Some(part), placement.has_txn, on) }
+                    } else {
+                        <h2>{ name }<span>{ &close_up.answer }</span></h2>
+                    }
+                    if is_table && part == Part::Wal {
+                        <button class="quiet" id="wal-copy" title={words.wal.copy_title}
+                            onclick={send(on, Msg::Keep(Keep::CopyWal(member.id)))}>{ words.wal.copy }</button>
+                    }
+                </header>
+            }
             <div key={format!("{} {is_table}", part.name())} class={if is_table { "details" } else { "drawn" }}
                 role="region" aria-label={name} tabindex={needs_focus.then_some("0")}>{ body }</div>
         </section>
@@ -127,7 +139,7 @@ fn member_button(words: Words, member: &MemberView, omitted: Omitted, on: &Callb
 /// The line above the whole member.
 pub fn header(words: Words, member: &MemberView, on: &Callback<Msg>) -> Html {
     html! {
-        <header>{ member_button(words, member, Omitted::default(), on) }{ tabs(words, None, false, on) }</header>
+        <header class="parts">{ member_button(words, member, Omitted::default(), on) }{ tabs(words, None, false, on) }</header>
     }
 }
 

@@ -90,12 +90,13 @@ pub(super) fn draw(
         count,
         axis.take_left(axis.width().min(theme.px(MAX_COLUMN_WIDTH) * count as i32)),
     );
-    frames.draw(&mut out, &rows);
-    if let Some(keys) = rows.row(member).and_then(|row| row.store.as_ref().ok()) {
-        let found = found(source, &rows, read);
-        let written = rows.lit(member, &read.key).map(|revision| (read.key.clone(), revision));
-        let lit = found.clone().unwrap_or(Vec::from_iter(written));
-        let histories = &histories(source, keys, read, &lit);
+    let keys = rows.row(member).and_then(|row| row.store.as_ref().ok());
+    let found = found(source, &rows, read);
+    let written = rows.lit(member, &read.key).map(|revision| (read.key.clone(), revision));
+    let lit = found.clone().unwrap_or(Vec::from_iter(written));
+    let histories = &keys.map_or(Vec::new(), |keys| histories(source, keys, read, &lit));
+    frames.draw(&mut out, &rows, histories.len());
+    if let Some(keys) = keys {
         let block = KeyBlock {
             member,
             keys,
@@ -207,12 +208,12 @@ impl Frames {
     }
 
     /// Draws the memory and the disk with their names, and whoever asks.
-    fn draw(&self, out: &mut CloseUpBuilder, rows: &Rows) {
+    fn draw(&self, out: &mut CloseUpBuilder, rows: &Rows, lines: usize) {
         let (theme, source, Frames { memory, disk, circle, .. }) = (out.theme, out.source, *self);
         Floors { memory: Some(memory), disk, is_running: true, corner: Anchor::Start }
             .draw(&out.painter, &mut out.result.scene);
         let titles =
-            [(MemberPart::Keys, self.keys.row(0, KEYS)), (MemberPart::Database, self.rows)];
+            [(MemberPart::Keys, self.keys.row(0, lines.max(1))), (MemberPart::Database, self.rows)];
         for (part, line) in titles {
             let frame =
                 Rect { left: memory.left + theme.margin, right: line.left + theme.padding, ..line };

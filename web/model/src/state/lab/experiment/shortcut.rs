@@ -14,7 +14,7 @@ use engine::{
         server::{EtcdServer, WatchLimits, membership::HEALTH_INTERVAL},
     },
     lab::script::Command,
-    sim::{ClientId, Peer, World},
+    sim::{ClientId, Machine, Peer, World},
 };
 use figures::gesture::Verb;
 
@@ -41,6 +41,8 @@ pub enum Shortcut {
     ReadAgain(ClientId),
     /// Writes until a member begins its next segment.
     FillSegment(MachineId),
+    /// Writes until a member takes a snapshot.
+    TakeSnapshot(MachineId),
 }
 
 impl Shortcut {
@@ -67,7 +69,7 @@ impl Shortcut {
             Shortcut::CampaignInFigure7(_) => lab.figure_7().is_some(),
             Shortcut::CatchUp => !lab.clock.playback.playing,
             Shortcut::StopReading(client) => !is_paused(client),
-            Shortcut::FillBuffer(_, member) => can_write_at(member),
+            Shortcut::FillBuffer(_, member) | Shortcut::TakeSnapshot(member) => can_write_at(member),
             Shortcut::ReadAgain(client) => is_paused(client),
             Shortcut::FillSegment(member) => {
                 can_write_at(member)
@@ -107,6 +109,7 @@ impl Lab {
             Shortcut::FillBuffer(client, member) => self.fill_buffer(client, member),
             Shortcut::ReadAgain(client) => _ = self.run_to_end(&format!("resume c{client}")),
             Shortcut::FillSegment(member) => self.fill_segment(member),
+            Shortcut::TakeSnapshot(member) => self.take_snapshot(member),
         }
     }
 
@@ -162,8 +165,24 @@ impl Lab {
 
     fn fill_segment(&mut self, member: MachineId) {
         let Some(room) = room_in_segment(self.timeline.world(), member) else { return };
-        let key = word(&self.composer.new_key(&self.timeline));
-        self.type_line(FIRST, &format!("put {key} $(printf %0{room}d 0) --endpoints={member}"));
+        let (size, ms) = (room.div_ceil(FILLING_ROUNDS), FILLING_ROUNDS * WRITE_MS);
+        let rate = 1000 / WRITE_MS;
+        self.type_line(FIRST, &format!("load {rate}/s put --keys=1 --size={size} --for={ms}ms"));
+    }
+
+    /// A member only snapshots after so many entries, so this first restarts it with a small number.
+    fn take_snapshot(&mut self, member: MachineId) {
+        let count = self.timeline.world().machine(member).map(Machine::snapshot_count);
+        if count > Some(SNAPSHOT_COUNT) {
+            let flags = format!("--snapshot-count={SNAPSHOT_COUNT} --max-wals={MAX_WALS}");
+            self.run_to_end(&format!("shutdown {member}"));
+            self.run_to_end(&format!("run until role {member} down --limit=10s"));
+            self.run_to_end(&format!("restart {member} {flags}"));
+            self.run_to_end("run until leader");
+        }
+        let ms = (SNAPSHOT_COUNT + 1) * WRITE_MS;
+        let rate = 1000 / WRITE_MS;
+        self.type_line(FIRST, &format!("load {rate}/s put --keys=1 --size=3 --for={ms}ms"));
     }
 }
 
@@ -187,10 +206,15 @@ fn room_in_segment(world: &World, member: MachineId) -> Option<u64> {
     Some(wal.segment_bytes().saturating_sub(wal.tail_len()))
 }
 
-/// A buffer fills in a few rounds, which you can follow.
+/// A buffer or a segment fills in a few rounds, which you can follow.
 const FILLING_ROUNDS: u64 = 4;
 const ROUND_SECONDS: &str = "0.05";
 /// The full buffer is seen for this long, before one more put finds no room in it.
 const PAUSE_SECONDS: &str = "0.1";
 /// More bytes than this would slow the page down.
 const FILLED_MAX: u64 = 1_000_000;
+/// The time between two writes of a load.
+const WRITE_MS: u64 = 20;
+/// With these settings, a few clicks take a segment from its cut to its purge.
+const SNAPSHOT_COUNT: u64 = 10;
+const MAX_WALS: u64 = 3;

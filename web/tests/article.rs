@@ -20,7 +20,7 @@ use model::{
 use web::views::{
     figure::FigurePainter,
     lesson::article::{caption_text, size},
-    pictures::inside::closeup,
+    pictures::inside::view::visible_room,
 };
 
 /// A window, and the heights that `static/styles/article.css` gives a caption there: with no quote, with one, and with several.
@@ -98,7 +98,10 @@ fn check_size(state: &mut State, plan: &FigurePlan) -> Result<(), String> {
 
         // these two have a line above their picture
         let room = match state.ui.level {
-            Level::Part(_) | Level::Lanes => closeup::visible_room(stage).0,
+            Level::Part(_) if model::present::stage::omitted(state).details => {
+                (stage.0 as i32, stage.1 as i32)
+            }
+            Level::Part(_) | Level::Lanes => visible_room(stage).0,
             _ => (stage.0 as i32, stage.1 as i32),
         };
         // a tool has no scene, and its lists scroll

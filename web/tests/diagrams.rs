@@ -41,7 +41,6 @@ fn draw(diagram: Diagram, words: Words, lab: &Lab, width: i32) -> Scene {
     };
     let view = if diagram == Diagram::Roles { View::Roles } else { View::Members };
     drawing::of_timeline(
-        words,
         timeline,
         &drawing::figure(view, &[]),
         (width, height),

@@ -11,7 +11,7 @@ use model::{
     state::{State, lab::Lab, ui::Room},
     text::Words,
 };
-use web::views::pictures::{inside, stage};
+use web::views::pictures::stage;
 
 pub fn figure(view: View, without: &[PicturePart]) -> Figure {
     Figure { view, without: without.into(), ..Figure::default() }
@@ -21,32 +21,21 @@ pub fn options(words: Words) -> Options<'static> {
     Options::new(words.pictures(), Theme::estimated())
 }
 
-pub fn of_lab(
-    words: Words,
-    lab: &Lab,
-    figure: &Figure,
-    size: (i32, i32),
-    options: &Options,
-) -> Picture {
+pub fn of_lab(lab: &Lab, figure: &Figure, size: (i32, i32), options: &Options) -> Picture {
     let (timeline, playhead) = (lab.timeline(), Some(lab.playhead()));
-    draw(words, Account { timeline, frame: &frame(timeline), playhead }, figure, size, options)
+    let account = Account { timeline, frame: &frame(timeline), playhead };
+    figures::draw(account, figure, size, options, &mut Disks::default())
 }
 
 /// Draws a run without its steps.
 pub fn of_timeline(
-    words: Words,
     timeline: &Timeline,
     figure: &Figure,
     size: (i32, i32),
     options: &Options,
 ) -> Picture {
-    draw(
-        words,
-        Account { timeline, frame: &frame(timeline), playhead: None },
-        figure,
-        size,
-        options,
-    )
+    let account = Account { timeline, frame: &frame(timeline), playhead: None };
+    figures::draw(account, figure, size, options, &mut Disks::default())
 }
 
 pub fn of_state(words: Words, state: &State, room: Room, has_handles: bool) -> Picture {
@@ -56,21 +45,4 @@ pub fn of_state(words: Words, state: &State, room: Room, has_handles: bool) -> P
     options.handles.take_if(|_| !has_handles);
     let frame = frame(state.lab.timeline());
     stage::picture_with(state, &frame, room, &options, &mut Disks::default())
-}
-
-fn draw(
-    words: Words,
-    account: Account,
-    figure: &Figure,
-    size: (i32, i32),
-    options: &Options,
-) -> Picture {
-    let inside = inside::Options {
-        words,
-        subjects: &[],
-        has_subject: options.section.hides_future,
-        has_client: options.has_clients,
-        fills_stage: false,
-    };
-    stage::draw(account, figure, size, options, inside, &mut Disks::default())
 }

@@ -1,9 +1,10 @@
 //! What an article's figures say about the saved index, the quota, changes of members, and named clients.
 
 use crate::support::{tab::Tab, words::EN};
-use figures::scene::{Axis, Element, ElementKind, Inner, Rect, Scene, Style, Theme};
+use figures::read::closeup::pages::PageUse;
+use figures::scene::{Element, ElementKind, Inner, Rect, Scene, Style, Theme};
 use model::{
-    present::{figure::FigurePlan, pictures::closeup::pages::PageUse},
+    present::figure::FigurePlan,
     state::msg::{ArticleMsg, LessonMsg, Msg},
     text::Words,
 };
@@ -12,7 +13,7 @@ use web::views::{figure::FigurePainter, lesson::article::size};
 const WIDTHS: [i32; 2] = [780, 358];
 const MACHINE: &str = "show: inside n1\npicture key: pet\npicture without: terms | revisions | \
     requests | log | watchers | leases | batch | housekeeping";
-const CARDS: &str = "show: inside n1\npicture without: terms | requests | watchers | leases";
+const WHOLE: &str = "show: inside n1\npicture without: terms | requests | watchers | leases";
 const FILE: &str = "show: database n1\npicture without: details";
 
 /// Returns the last scene of a figure that plays `commands` after a put of cat.
@@ -63,8 +64,9 @@ fn has_saved(scene: &Scene, index: u64) -> bool {
 fn the_machine_shows_which_entries_its_database_has_saved() {
     let indexes = |scene: &Scene| {
         let numbers = scene.elements.iter();
-        let numbers =
-            numbers.filter(|it| matches!(it.id.kind, ElementKind::Number(Axis::Index, _)));
+        let numbers = numbers.filter(
+            |it| matches!(&it.id.kind, ElementKind::Detail { name, .. } if name == "record"),
+        );
         Vec::from_iter(numbers.map(|it| (line(it), it.style == Style::Solid)))
     };
     for width in WIDTHS {
@@ -85,21 +87,17 @@ fn the_machine_shows_which_entries_its_database_has_saved() {
 }
 
 #[test]
-fn the_cards_show_the_saved_index_and_those_of_the_records() {
+fn the_whole_member_numbers_its_records_unless_indexes_are_left_out() {
     for width in WIDTHS {
-        let after = |directions: &str| end("cluster: 1 --seed=7", "put pet dog", directions, width);
-        let record = |scene: &Scene| {
-            let is_dog = |it: &&Element| {
+        let has_number = |directions: &str| {
+            let scene = end("cluster: 1 --seed=7", "put pet dog", directions, width);
+            let record = |it: &Element| {
                 matches!(it.id.kind, ElementKind::Inner(Inner::Record { index: 6, .. }))
             };
-            line(scene.elements.iter().find(is_dog).expect("a record"))
+            assert!(scene.elements.iter().any(record));
+            lines(&scene).contains(&"6".into())
         };
-        let scene = after(CARDS);
-        assert!(has_saved(&scene, 5), "{:?}", lines(&scene));
-        assert!(record(&scene).starts_with("6 "), "{}", record(&scene));
-
-        let scene = after(&format!("{CARDS} | indexes"));
-        assert!(!has_saved(&scene, 5) && !record(&scene).contains('6'));
+        assert!(has_number(WHOLE) && !has_number(&format!("{WHOLE} | indexes")));
     }
 }
 
@@ -112,12 +110,16 @@ fn a_compaction_empties_the_file_and_only_a_defragmentation_shrinks_it() {
     let defrag = format!("{compact}; defrag; run 300ms");
     for width in WIDTHS {
         let scenes = ["get pet", fill, &compact, &defrag].map(|it| end(head, it, FILE, width));
-        let [quota, file, kept] =
-            ["quota", "file", "Kept"].map(|name| scenes.each_ref().map(|it| detail(it, name)));
+        let [quota, file] =
+            ["quota", "file"].map(|name| scenes.each_ref().map(|it| detail(it, name)));
+        let kept = scenes.each_ref().map(|scene| {
+            let is_page = |it: &&Element| matches!(&it.id.kind, ElementKind::Detail { name, .. } if name.starts_with("pages "));
+            let kept = scene.elements.iter().filter(is_page).filter(|it| it.style == Style::Solid);
+            kept.map(|it| it.rect.width()).sum::<i32>()
+        });
         assert_eq!(quota, [quota[0]; 4]);
         assert_eq!(file.map(|it| it.right > quota[0].right), [false, true, true, false]);
-        assert!(file[2].right >= file[1].right && kept[2].width() < kept[1].width() / 2);
-        assert_eq!(detail(&scenes[2], "Free").right, file[2].right);
+        assert!(file[2].right >= file[1].right && kept[2] < kept[1] / 2);
 
         let words = lines(&scenes[2]).join("\n");
         for word in [

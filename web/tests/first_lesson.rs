@@ -5,10 +5,8 @@ use crate::{
     support::tab::Tab,
 };
 use engine::lab::lesson::{Paragraph, Piece, course::FIRST_LESSON};
-use figures::{
-    read::staging::Link,
-    scene::{Element, ElementKind, Inner},
-};
+use figures::scene::Link;
+use figures::scene::{Element, ElementKind, Inner};
 use model::state::msg::LessonMsg;
 use std::collections::BTreeSet;
 

@@ -490,14 +490,11 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
             copies.iter().filter(|id| is_it(&id.kind)).flat_map(|id| id.member).map(|id| id.0),
         )
     };
-    assert_eq!(holders(|it| matches!(it, ElementKind::Entry { .. })), [1, 2, 4, 5]);
+    assert_eq!(holders(|it| matches!(it, ElementKind::Entry { .. })), [1]);
     assert_eq!(holders(|it| matches!(it, ElementKind::Change { .. })), [1]);
     assert_eq!(
-        holders(|it| matches!(
-            it,
-            ElementKind::Inner(Inner::Record { .. } | Inner::Row(_) | Inner::Event(_))
-        )),
-        [1; 3]
+        holders(|it| matches!(it, ElementKind::Inner(Inner::Record { .. } | Inner::Row(_)))),
+        [1; 2]
     );
 
     let timeline = tab.state.lab.timeline();

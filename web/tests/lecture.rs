@@ -82,7 +82,7 @@ fn only_the_last_picture_has_the_evidence() {
         (6, "dropped"),
         (13, &EN.rows.needs_more(1)),
         (14, &EN.store.read_at(3)),
-        (19, "copied"),
+        (19, EN.closeup.replaced[0]),
         (20, &EN.inside.segment(1)),
         (21, &EN.inside.trimmed_up_to(16)),
         (23, "synced"),
@@ -129,14 +129,14 @@ fn the_programs_say_how_they_differ_without_their_code() {
 }
 
 #[test]
-fn a_leader_without_drawn_peers_says_where_its_entry_goes() {
+fn a_leader_shows_where_its_entry_goes() {
     let mut tab = open(7);
     let mut sending = Vec::new();
     while tab.session().can_walk(true) {
         tab.lesson(LessonMsg::On);
-        sending.push(text(&tab).contains(&EN.inside.sending_to("n2 and n3")));
+        sending.push(text(&tab).contains(EN.inside.sends[0]));
     }
-    assert_eq!(sending[..3], [false, true, false]);
+    assert_eq!(sending[..3], [false, true, true]);
 }
 
 #[test]

@@ -31,7 +31,6 @@ use model::{
     explain::rule::Rule,
     present::{
         pictures::{
-            closeup::wal_index::WalIndex,
             lanes::LanesView,
             programs::{Stream, history::ClientHistory},
         },
@@ -49,8 +48,9 @@ use model::{
 };
 use std::collections::BTreeMap;
 use web::views::{
+    figure::FigurePainter,
     pictures::{
-        inside::closeup,
+        inside::view::{Heading, room},
         lanes,
         programs::ProgramsPicture,
         spotlight::{self, Stage},
@@ -93,23 +93,14 @@ pub fn scene(state: &State) -> Option<Scene> {
             .scene
         }
         Level::Part(part) => {
-            let machine = timeline.world().machine(state.member()?)?;
-            let source = closeup::Source {
-                words,
-                timeline,
-                machine,
-                choice: &state.ui.options.choice,
-                theme: Theme::estimated(),
-                size: closeup::room(STAGE).0,
-                steps: state.lab.steps(),
-                focus: &closeup::focus(state),
-            };
-            source.draw(part, &mut WalIndex::default()).scene
+            FigurePainter::new(words, Theme::estimated())
+                .close_up(state, part, room(STAGE, Heading::Tabs).0)?
+                .scene
         }
         Level::Programs => programs(state).scene,
         Level::Lanes => {
             let view = LanesView::new(&state.lab, &state.ui.lanes);
-            lanes::scene(words, Theme::estimated(), &view, &frame, closeup::room(STAGE).0)
+            lanes::scene(words, Theme::estimated(), &view, &frame, room(STAGE, Heading::Tabs).0)
         }
         Level::Tool(_) => return None,
     };
@@ -341,7 +332,7 @@ fn every_bet_ends_with_its_subject_lit() {
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
     assert_eq!(
         Vec::from_iter(counts),
-        [(Proof::Scene, 83), (Proof::Quote, 27), (Proof::Tool, 4), (Proof::Card, 18)]
+        [(Proof::Scene, 95), (Proof::Quote, 15), (Proof::Tool, 4), (Proof::Card, 18)]
     );
 }
 
@@ -455,7 +446,7 @@ fn a_result_is_drawn_with_its_reason() {
         ("lesson=12-a-put.9", "permission denied"),
         ("lesson=14-no-space.3", "database space exceeded"),
         ("lesson=16-lease-ttl.5", "clock"),
-        ("lesson=19-one-ready.3", "committed"),
+        ("lesson=19-one-ready.3", "a majority ✓"),
     ] {
         let mut tab = open(address);
         assert_eq!(watch_result(&mut tab), Ok(()));
@@ -520,5 +511,5 @@ fn a_trimmed_log_is_not_said_to_end_at_its_snapshot() {
     let scene = scene(&tab.state).expect("a picture");
     let texts = Vec::from_iter(scene.elements.iter().flat_map(|it| it.texts()));
     let says = |words: &str| texts.iter().any(|text| text.contains(words));
-    assert!(says(&EN.inside.trimmed_up_to(16)) && says(&EN.inside.snapshot_at(21)), "{texts:?}");
+    assert!(says(&EN.inside.trimmed_up_to(16)) && !says(&EN.inside.trimmed_up_to(21)), "{texts:?}");
 }

@@ -153,6 +153,19 @@ async fn figures_of_the_rows() -> Answer {
     rows(&browser, &site, "member", open_leader).await?;
 
     // the large store is still there
+    println!("close_up_open_100000_keys: {:.0} ms", slowest_close_up(&browser).await?);
+
+    let watches = Vec::from_iter((0..1000).map(|key| format!("watch k{key} --endpoints=n1")));
+    let segments = "load 100/s put --keys=1 --size=16000 --for=2s";
+    for (name, lines) in [("1000_watchers", &*watches.join("; ")), ("50_segments", segments)] {
+        lead(&browser, &site, 3, 7).await?;
+        run(&browser, &format!("{lines}; put k7 cat; run 300ms")).await?;
+        println!("close_up_open_{name}: {:.0} ms", slowest_close_up(&browser).await?);
+    }
+    Ok(())
+}
+
+async fn slowest_close_up(browser: &Browser) -> Answer<f64> {
     let mut slowest_ms: f64 = 0.0;
     for part in e2e::level::PARTS {
         let (action, element) = (
@@ -160,10 +173,9 @@ async fn figures_of_the_rows() -> Answer {
             format!("[data-close-up={part}] .scene text"),
         );
         tokio::time::sleep(SETTLED).await;
-        slowest_ms = slowest_ms.max(until_painted(&browser, &action, &element).await?);
+        slowest_ms = slowest_ms.max(until_painted(browser, &action, &element).await?);
     }
-    println!("close_up_open_100000_keys: {slowest_ms:.0} ms");
-    Ok(())
+    Ok(slowest_ms)
 }
 
 async fn rows(
@@ -268,7 +280,7 @@ async fn open_rows(browser: &Browser) -> Answer<f64> {
 
 async fn open_leader(browser: &Browser) -> Answer<f64> {
     let key = "`${window.lab.state().members.find(m => m.role === 'leader').id}`";
-    open(browser, key, "[data-open] [data-thing=Outline]").await
+    open(browser, key, "[data-open] [data-thing=Disk]").await
 }
 
 /// Presses a key on the ring, and returns the milliseconds until an element is painted.

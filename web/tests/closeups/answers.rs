@@ -1,12 +1,12 @@
 //! The answers of the close-ups as claims about the engine, checked in the random runs of `claims/mod.rs`.
 
-use super::source;
+use super::{chosen, truth::segment_files};
 use crate::support::{
     cluster::{led, run_to_end},
     random_run::{at_moments_of_run, runs},
     words::{EN, fill_gap, gaps, has_phrase},
 };
-use account::{Part, steps::Steps};
+use account::Part;
 use engine::{
     base::{MachineId, Sink},
     etcd::{
@@ -17,17 +17,14 @@ use engine::{
     sim::{Machine, Scenario, What, timeline::Timeline},
 };
 use figures::{options::Choice, read::entry::label};
-use model::{
-    present::pictures::closeup::{focus::Focus, wal_index::WalIndex},
-    state::lab::{Lab, terminal::scrollback::FIRST},
-};
+use model::state::lab::{Lab, terminal::scrollback::FIRST};
 use std::collections::BTreeSet;
 
 /// Returns true if the engine agrees with an answer. It's asked in other ways than the close-ups ask it.
 pub fn is_true(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
     let Some(server) = &machine.server else {
         let has_wal = machine.disk.paths(engine::etcd::wal::DIR).any(|it| it.ends_with(".wal"));
-        return answer == EN.story.down(machine.id)
+        return answer == EN.closeup.is_down(machine.id)
             || answer == EN.closeup.wal_stays(machine.id) && !dump(machine).is_empty()
             || answer == EN.closeup.no_wal(machine.id) && !has_wal
             || is_true_of_disk(timeline, machine, answer);
@@ -72,7 +69,7 @@ fn is_true_of_server(
             .filter(|it| role == "Follower" && it.machine.is_some())
             .map(|leader| text.follows(me, leader, term)),
         leader.is_none().then(|| text.no_leader(me)),
-        (role.ends_with("Candidate") && is_alone).then(|| EN.headline.elects_itself(me)),
+        (role.ends_with("Candidate") && is_alone).then(|| text.elects_itself(me)),
         (role == "PreCandidate" && !is_alone).then(|| text.asks_first(me)),
         (role == "Candidate" && !is_alone).then(|| text.asks(me, term)),
         (unstable == 0).then(|| text.nothing_to_lose.into()),
@@ -149,8 +146,25 @@ fn is_true_of_keys(store: &engine::etcd::mvcc::Store, answer: &str) -> bool {
     }
 }
 
+/// Returns what is true of the number of a member's segments.
+fn segment_answers(machine: &Machine) -> Vec<String> {
+    let files = segment_files(machine);
+    let segments = machine.server.iter().flat_map(|it| it.wal().segments());
+    let released = segments.filter(|it| !it.locked).count();
+    let first = files.keys().next().copied().unwrap_or(0);
+    let text = &EN.closeup;
+    vec![
+        text.has_segments(files.len(), machine.id),
+        text.has_released(released),
+        text.has_purged(first),
+    ]
+}
+
 fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool {
     let (disk, size) = (&machine.disk, figures::text::size);
+    if segment_answers(machine).iter().any(|it| it == answer) {
+        return true;
+    }
     if let Some(gaps) = gaps(answer, EN.closeup.damaged) {
         let path = disk.paths(engine::etcd::wal::DIR).filter(|it| it.ends_with(".wal")).last();
         let records =
@@ -166,7 +180,7 @@ fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool
     let Some((all, used)) =
         machine.server.as_ref().map(|it| it.store().backend().sizes()).or_else(file)
     else {
-        return answer == EN.pages.none;
+        return answer == EN.closeup.no_database;
     };
     let is_over = timeline.world().scenario().upkeep.quota.bytes().is_some_and(|quota| all > quota);
     answer == EN.closeup.in_use(&size(used), &size(all))
@@ -174,16 +188,13 @@ fn is_true_of_disk(timeline: &Timeline, machine: &Machine, answer: &str) -> bool
 }
 
 /// Checks every close-up's answer for one member, and returns the answers.
-pub fn check_answers(timeline: &Timeline, machine: &Machine, read_at: i64) -> Vec<String> {
+pub fn check_answers(lab: &Lab, machine: &Machine, read_at: i64) -> Vec<String> {
     // those of transactions have no numbers to check, and `txn.rs` compares them with the responses
-    let steps = Steps::new(timeline);
+    let timeline = lab.timeline();
     let answers = Part::ALL.iter().filter(|it| **it != Part::Txn).map(|part| {
         let choice =
             Choice { at: (*part == Part::KeyIndex).then_some(read_at), ..Choice::default() };
-        let focus = Focus::default();
-        let answer = source(timeline, &steps, machine.id, &choice, &focus)
-            .draw(*part, &mut WalIndex::default())
-            .answer;
+        let answer = chosen(lab, machine.id, *part, &choice).answer;
         assert!(
             is_true(timeline, machine, &answer),
             "{}, moment {}: {answer}",
@@ -201,10 +212,10 @@ fn no_answer_is_false_in_random_runs_with_faults() {
     for number in 0..runs() {
         let mut rng = engine::base::Rng::stream(number, "answers", 0);
         at_moments_of_run(number, |lab| {
-            let (timeline, world) = (lab.timeline(), lab.timeline().world());
+            let world = lab.timeline().world();
             let machine = world.machine(MachineId(1 + rng.below(world.members())));
             if let Some(machine) = machine.filter(|_| rng.chance(200)) {
-                answers.extend(check_answers(timeline, machine, rng.below(8) as i64));
+                answers.extend(check_answers(lab, machine, rng.below(8) as i64));
             }
         });
     }
@@ -215,7 +226,7 @@ fn no_answer_is_false_in_random_runs_with_faults() {
     lab.type_line(FIRST, "c2: watch a --rev=2 --endpoints=n1");
     lab.run_to_end("run until watcher-created");
     let machine = lab.timeline().world().machine(MachineId(1)).expect("the first member");
-    answers.extend(check_answers(lab.timeline(), machine, 0));
+    answers.extend(check_answers(&lab, machine, 0));
 
     // the others have tests of their own, in `mod.rs`
     let (text, was) = (&EN.closeup, fill_gap(EN.closeup.was, "value", "v{number}"));
@@ -237,7 +248,7 @@ fn no_answer_is_false_in_random_runs_with_faults() {
         text.no_leases,
         text.next_ends,
         text.expired,
-        EN.story.down,
+        EN.closeup.is_down,
     ];
     let is_seen = |phrase: &&str| answers.iter().any(|answer| has_phrase(answer, phrase));
     for phrase in phrases {
@@ -256,8 +267,11 @@ fn a_full_file_and_a_victim_are_reported() {
         "c2: watch load/0 --endpoints={leader}; pause c2; load 500/s put --keys=1 --size=1000 --for=1s; run 1s"
     );
     run_to_end(&mut timeline, &lines);
-    let answers =
-        check_answers(&timeline, timeline.world().machine(leader).expect("the leader"), 2);
+    let answers = check_answers(
+        &Lab::paused(timeline.clone()),
+        timeline.world().machine(leader).expect("the leader"),
+        2,
+    );
     assert!(answers.contains(&EN.closeup.victims(1)), "{answers:?}");
 
     let mut scenario = Scenario::new(1, 7);
@@ -267,8 +281,11 @@ fn a_full_file_and_a_victim_are_reported() {
         &mut timeline,
         "load 100/s put --keys=1 --size=3500 --for=500ms; run 500ms",
     );
-    let answers =
-        check_answers(&timeline, timeline.world().machine(leader).expect("the leader"), 2);
+    let answers = check_answers(
+        &Lab::paused(timeline.clone()),
+        timeline.world().machine(leader).expect("the leader"),
+        2,
+    );
     assert!(answers.iter().any(|it| has_phrase(it, EN.closeup.over_quota)), "{answers:?}");
 }
 
@@ -281,7 +298,7 @@ fn false_answers_are_caught() {
         &format!("isolate {other}; put color blue --endpoints={leader}; run 200ms"),
     );
     let machine = timeline.world().machine(leader).expect("the leader");
-    check_answers(&timeline, machine, 2);
+    check_answers(&Lab::paused(timeline.clone()), machine, 2);
     for lie in [EN.rows.logs_equal, &EN.closeup.was(2, "color", "red"), &EN.closeup.could_lose(1)] {
         assert!(!is_true(&timeline, machine, lie), "{lie}");
     }

@@ -8,71 +8,98 @@ mod txn;
 
 use crate::{
     checks::{commands::random_line, legible::faults},
+    drawing,
     support::{
         cluster::{led, run_to_end},
-        words::{EN, N2, has_phrase},
+        words::{EN, has_phrase},
     },
 };
-use account::{Part, steps::Steps};
+use account::{Account, Part, cluster::frame};
 use answers::check_answers;
 use engine::{
     base::{MachineId, Rng},
     etcd::raft::ProgressState,
-    lab::script::commands::dump::dump,
+    lab::{
+        lesson::{CloseUpLayer, Figure},
+        script::commands::dump::dump,
+    },
     sim::{Scenario, timeline::Timeline},
 };
 use figures::{
-    options::Choice,
-    read::inside::watchers::Group,
-    scene::{Hue, Shape, Style, Theme},
-};
-use model::{
-    present::pictures::closeup::{
-        focus::Focus,
-        pages::{CrashState, Database, MetaState},
-        wal::{FieldValue, RecordKind, Segment, SegmentView},
-        wal_index::WalIndex,
+    layouts::closeup::{self, CloseUp, LEAST},
+    options::{Choice, HandleOptions, HandleVisibility, Opened, Options},
+    read::{
+        Source,
+        closeup::{
+            pages::{CrashState, Database, MetaState},
+            records::{FieldValue, RecordKind, Segment, SegmentView},
+            wal_index::WalIndex,
+        },
+        disks::Disks,
+        inside::watchers::Group,
     },
-    state::lab::Lab,
-    text::Words,
+    scene::{Hue, Shape, Style},
 };
-use web::views::pictures::{
-    details::Detail,
-    inside::closeup::{CloseUp, LEAST, Source},
-};
+use model::{state::lab::Lab, text::Words};
+use web::views::pictures::{details::Detail, inside::Tables};
 
 /// The least room, a phone, a slide, a low window and a laptop.
 const SIZES: [(i32, i32); 5] = [LEAST, (374, 420), (570, 370), (784, 340), (996, 512)];
 
-fn source<'a>(
-    timeline: &'a Timeline,
-    steps: &'a Steps,
-    member: MachineId,
-    choice: &'a Choice,
-    focus: &'a Focus,
-) -> Source<'a> {
-    let machine = timeline.world().machine(member).expect("a member");
-    Source {
-        words: Words::EN,
-        theme: Theme::estimated(),
-        size: SIZES[4],
-        timeline,
-        steps,
-        machine,
-        choice,
-        focus,
+/// Returns the layers that a close-up has.
+fn layers(part: Part) -> &'static [CloseUpLayer] {
+    use CloseUpLayer::*;
+    match part {
+        Part::Raft => &[First, Roles, Ready],
+        Part::Wal => &[First, Records, Bytes],
+        Part::KeyIndex => &[First, Tree, Versions],
+        Part::Database => &[Tree, File, Buckets],
+        Part::Watchers => &[First, Lookup],
+        Part::Leases => &[First, Heap],
+        Part::Txn => &[First, Branches],
     }
 }
 
-pub fn sheet(timeline: &Timeline, member: MachineId, part: Part, choice: &Choice) -> CloseUp {
-    source(timeline, &Steps::new(timeline), member, choice, &Focus::default())
-        .draw(part, &mut WalIndex::default())
+fn layer(layer: CloseUpLayer) -> Choice {
+    Choice { layer, ..Choice::default() }
 }
 
-/// Returns a close-up as free play draws it.
+/// Returns a close-up as Play draws it.
+fn draw(
+    lab: &Lab,
+    member: MachineId,
+    part: Part,
+    choice: &Choice,
+    (words, size): (Words, (i32, i32)),
+) -> CloseUp {
+    let handles = HandleOptions {
+        visibility: HandleVisibility::Shown,
+        plugged: None,
+        chosen: None,
+        since: 0,
+    };
+    let options = &Options {
+        opened: Some(Opened { member, story: None }),
+        choice: choice.clone(),
+        handles: Some(handles),
+        ..drawing::options(words)
+    };
+    let (timeline, figure) = (lab.timeline(), &Figure::default());
+    let account = Account { timeline, frame: &frame(timeline), playhead: Some(lab.playhead()) };
+    let source = Source::new(account, figure, options);
+    closeup::draw(&source, part, size, options, &mut Disks::default()).expect("a member")
+}
+
+fn chosen(lab: &Lab, member: MachineId, part: Part, choice: &Choice) -> CloseUp {
+    draw(lab, member, part, choice, (Words::EN, SIZES[4]))
+}
+
+pub fn sheet(timeline: &Timeline, member: MachineId, part: Part, choice: &Choice) -> CloseUp {
+    chosen(&Lab::paused(timeline.clone()), member, part, choice)
+}
+
 fn following(lab: &Lab, member: MachineId, part: Part) -> CloseUp {
-    source(lab.timeline(), lab.steps(), member, &Choice::default(), &Focus::new(lab))
-        .draw(part, &mut WalIndex::default())
+    chosen(lab, member, part, &Choice::default())
 }
 
 fn newest(timeline: &Timeline, member: MachineId, part: Part) -> CloseUp {
@@ -107,11 +134,15 @@ pub fn printed(details: &[Detail]) -> String {
     lines.collect()
 }
 
+fn tables(lab: &Lab, member: MachineId, part: Part, choice: &Choice) -> Vec<Detail> {
+    let (timeline, steps) = (lab.timeline(), lab.steps());
+    let machine = timeline.world().machine(member).expect("a member");
+    let tables = Tables { words: Words::EN, timeline, steps, machine, choice };
+    tables.of_part(part, &mut Disks::default())
+}
+
 fn details(timeline: &Timeline, member: MachineId, part: Part) -> String {
-    printed(
-        &source(timeline, &Steps::new(timeline), member, &Choice::default(), &Focus::default())
-            .details(part, &mut WalIndex::default()),
-    )
+    printed(&tables(&Lab::paused(timeline.clone()), member, part, &Choice::default()))
 }
 
 #[track_caller]
@@ -142,27 +173,22 @@ fn nothing_overlaps_or_leaves_a_close_up_in_random_runs() {
             lab.run_to_end(&format!("run {}ms", 1 + rng.below(250)));
             let member = MachineId(1 + rng.below(members));
             let machine = lab.timeline().world().machine(member).expect("a member");
-            check_answers(lab.timeline(), machine, rng.below(60) as i64);
+            check_answers(&lab, machine, rng.below(60) as i64);
             for part in Part::ALL {
-                let (size, mut choice) = (SIZES[rng.below(5) as usize], Choice::default());
-                // what's newest, and then what a click chooses
+                let (size, all) = (SIZES[rng.below(5) as usize], layers(*part));
+                let mut choice = layer(all[rng.below(all.len() as u64) as usize]);
+                // what's newest in any layer, and then what a click chooses
                 for words in [Words::EN, chinese] {
-                    let focus = Focus::new(&lab);
-                    let source = Source {
-                        words,
-                        size,
-                        ..source(lab.timeline(), lab.steps(), member, &choice, &focus)
-                    };
-                    let sheet = source.draw(*part, &mut WalIndex::default());
+                    let sheet = draw(&lab, member, *part, &choice, (words, size));
                     assert!(
                         !sheet.answer.is_empty()
-                            && !source.details(*part, &mut WalIndex::default()).is_empty()
+                            && !tables(&lab, member, *part, &choice).is_empty()
                     );
                     found.extend(
                         faults(&sheet.scene)
                             .iter()
                             .take(1)
-                            .map(|it| format!("{part:?} {size:?}: {it}")),
+                            .map(|it| format!("{part:?} {:?} {size:?}: {it}", choice.layer)),
                     );
                     let clicked = rng.below(sheet.choices.len().max(1) as u64) as usize;
                     choice = sheet.choices.into_values().nth(clicked).unwrap_or_default();
@@ -181,28 +207,23 @@ fn the_key_index_reads_the_past_and_follows_a_compaction() {
         "put color blue; put size 7; put color red; del color; put color gold; run 200ms",
     );
     let at = |timeline: &Timeline, at| {
-        sheet(timeline, leader, Part::KeyIndex, &Choice { at: Some(at), ..Choice::default() })
+        sheet(
+            timeline,
+            leader,
+            Part::KeyIndex,
+            &Choice { at: Some(at), ..layer(CloseUpLayer::Versions) },
+        )
     };
     let then = at(&timeline, 3);
     assert_eq!(then.answer, EN.closeup.was(3, "color", "blue"));
     assert_eq!(then.command.as_deref(), Some("get color --rev=3"));
     shows(&then, &["create_revision 2 · mod_revision 2 · version 1"]);
-    shows(
-        &then,
-        &[
-            "version 1",
-            "version 2",
-            &EN.closeup.generation_ended(2, 5),
-            "generation",
-            "red",
-            "gold",
-        ],
-    );
-    assert_eq!(generations(&then), 2);
+    shows(&then, &[&EN.closeup.read_at(3), "\"blue\"", "\"red\"", "\"gold\""]);
+    assert_eq!(generations(&then), 3, "two of color, and one of size");
     assert_eq!(at(&timeline, 5).answer, EN.closeup.was_not(5, "color"));
     run_to_end(&mut timeline, "compaction 6; run 300ms");
     assert_eq!(at(&timeline, 3).answer, EN.closeup.too_old(3));
-    assert_eq!(generations(&at(&timeline, 6)), 1);
+    assert_eq!(generations(&at(&timeline, 6)), 2);
 }
 
 #[test]
@@ -220,11 +241,13 @@ fn every_key_of_a_large_tree_can_be_reached_by_clicks() {
         &mut timeline,
         &format!("txn <<<$'\\n{puts}\\n\\n'; txn <<<$'\\n{}\\n\\n'", puts.replace('k', "m")),
     );
-    let (mut seen, mut next) = (std::collections::BTreeSet::new(), vec![Choice::default()]);
+    let (mut seen, mut next) = (std::collections::BTreeSet::new(), vec![layer(CloseUpLayer::Tree)]);
     while let Some(choice) = next.pop() {
         let sheet = sheet(&timeline, leader, Part::KeyIndex, &choice);
         assert_eq!(faults(&sheet.scene), [""; 0]);
-        next.extend(sheet.choices.into_values().filter(|to| seen.insert(to.key.clone())));
+        let keys =
+            sheet.choices.into_values().filter(|to| to.layer == choice.layer && to.key.is_some());
+        next.extend(keys.filter(|to| seen.insert(to.key.clone())));
     }
     assert_eq!(seen.len(), 200);
 }
@@ -237,14 +260,14 @@ fn a_ready_of_a_follower_writes_before_it_sends() {
         (leader, [EN.closeup.send, EN.closeup.write]),
         (MachineId(leader.0 % 3 + 1), [EN.closeup.write, EN.closeup.send]),
     ] {
-        let sheet = newest(&timeline, member, Part::Raft);
-        let jobs: Vec<&str> = texts(&sheet).into_iter().filter(|it| order.contains(it)).collect();
-        assert_eq!(jobs, order);
-        shows(&sheet, &["entry 9", &EN.closeup.committed_up_to(9)]);
+        let sheet = sheet(&timeline, member, Part::Raft, &layer(CloseUpLayer::Ready));
+        let names = texts(&sheet).into_iter().filter_map(|it| Some(it.split_once(" · ")?.1));
+        assert_eq!(Vec::from_iter(names.filter(|it| order.contains(it))), order);
+        shows(&sheet, &["entry 9"]);
     }
     shows(
         &newest(&timeline, leader, Part::Raft),
-        &["match 9", "· next 10", EN.closeup.sending_now(ProgressState::Replicate)],
+        &["match 9", "match 9 · next 10", EN.closeup.sending_now(ProgressState::Replicate)],
     );
 }
 
@@ -279,8 +302,8 @@ fn the_wal_has_every_byte_and_each_entry_its_requests_id() {
     }
     assert!(seen.iter().all(|seen| *seen > 3), "{seen:?}");
     shows(
-        &newest(&timeline, leader, Part::Wal),
-        &["crc", "metadata", "hard state", "entry 13", "length", EN.closeup.safe_on_disk],
+        &sheet(&timeline, leader, Part::Wal, &layer(CloseUpLayer::Bytes)),
+        &["crc", "metadata", "hard state", "color = yellow", "length", EN.closeup.safe_on_disk],
     );
     assert!(details(&timeline, leader, Part::Wal).contains(r#"put:<key:"color" value:"yellow" >"#));
 }
@@ -298,7 +321,11 @@ fn the_wal_shows_a_damaged_record_and_says_when_an_entry_comes_back() {
     let sheet = newest(&timeline, leader, Part::Wal);
     assert!(sheet.answer.ends_with("of segment 0 is damaged."), "{}", sheet.answer);
     assert_eq!(count(&sheet, Style::Solid, Hue::Alarm), 2, "the record and its byte");
-    check_answers(&timeline, timeline.world().machine(leader).expect("it's there"), 1);
+    check_answers(
+        &Lab::paused(timeline.clone()),
+        timeline.world().machine(leader).expect("it's there"),
+        1,
+    );
 }
 
 #[test]
@@ -325,14 +352,16 @@ fn the_copied_pages_are_those_that_the_commit_writes() {
         }
     }
     assert!(commits > 10 && waits > 10, "{commits} and {waits}");
-    let choices = newest(&timeline, leader, Part::Database).choices;
+    run_to_end(&mut timeline, "put pet cat; run 300ms");
+    let choices = sheet(&timeline, leader, Part::Database, &layer(CloseUpLayer::Tree)).choices;
     let leaves = Vec::from_iter(choices.values().filter_map(|it| Some((it, it.at?))));
     assert!(!leaves.is_empty());
     for (choice, page) in leaves {
-        shows(&sheet(&timeline, leader, Part::Database, choice), &[&format!("page {page}")]);
+        let opened = sheet(&timeline, leader, Part::Database, choice);
+        assert!(texts(&opened).iter().any(|it| it.starts_with(&format!("page {page} ·"))));
     }
     run_to_end(&mut timeline, &format!("crash {leader}"));
-    assert!(has_phrase(&details(&timeline, leader, Part::Database), EN.pages.down));
+    assert!(has_phrase(&details(&timeline, leader, Part::Database), EN.closeup.database_down));
 }
 
 #[test]
@@ -341,25 +370,21 @@ fn the_old_tree_and_the_new_one_share_the_leaves_that_a_commit_leaves_alone() {
     run_to_end(&mut timeline, "load 100/s put --for=110ms --size=900; run 1s; put a 1; run 200ms");
     let machine = timeline.world().machine(leader).expect("it leads");
     let db = Database::read(machine, &Choice::default()).expect("a database");
-    let [root, branch, leaf] = &db.levels[..] else { panic!("{} levels", db.levels.len()) };
-    let [_, old_branch, old_leaf] =
-        [root, branch, leaf].map(|it| it.replaces.clone().expect("a copy"));
+    let [_, branch, _] = &db.levels[..] else { panic!("{} levels", db.levels.len()) };
     let leaves = branch.rows.iter().filter_map(|row| row.page);
     let kept: Vec<u64> = leaves.filter(|page| !db.copied.contains(page)).collect();
     assert!(kept.len() >= 2, "{kept:?}");
-    assert_eq!(
-        [&kept[..], old_leaf.page.as_slice()].concat(),
-        Vec::from_iter(old_branch.rows.iter().filter_map(|it| it.page))
-    );
 
     let sheet = newest(&timeline, leader, Part::Database);
-    let ends = |hue| {
-        let edges = sheet.scene.elements.iter().filter(move |element| element.hue == hue);
-        edges
-            .filter_map(|it| if let Shape::Curve(route) = it.shape { Some(route.to) } else { None })
-    };
-    let shared = ends(Hue::Grey).filter(|old| ends(Hue::You).any(|new| new == *old));
-    assert_eq!(shared.count(), kept.len());
+    let shared = [EN.closeup.shared[0], EN.closeup.shared_with_earlier[0]];
+    assert!(texts(&sheet).iter().any(|it| shared.contains(it)), "{:?}", texts(&sheet));
+    let page = format!("page {}", kept.last().expect("a leaf"));
+    let leaf =
+        sheet.scene.elements.iter().find(|it| it.aliases.contains(&page)).expect("it's drawn");
+    let arrows = sheet.scene.elements.iter().filter(|it| {
+        matches!(&it.shape, Shape::Connector(corners) if corners.last().is_some_and(|end| leaf.rect.expand(4).contains(*end)))
+    });
+    assert_eq!(arrows.count(), 2, "one from each root");
 }
 
 #[test]
@@ -373,13 +398,11 @@ fn a_watcher_from_the_past_catches_up_and_joins_the_interval_tree() {
     assert_eq!(newest(&timeline, leader, Part::Watchers).answer, EN.closeup.unsynced(1));
     assert!(details(&timeline, leader, Part::Watchers).contains("[b, d) | unsynced | 2 |"));
     run_to_end(&mut timeline, "run 300ms");
-    let sheet = newest(&timeline, leader, Part::Watchers);
+    let sheet = sheet(&timeline, leader, Part::Watchers, &layer(CloseUpLayer::Lookup));
     assert_eq!(sheet.answer, EN.closeup.synced(2));
-    shows(&sheet, &["a", "→ c1", "[b, d)", "→ c2"]);
-    let expanded = Choice { is_expanded: true, ..Choice::default() };
-    shows(&self::sheet(&timeline, leader, Part::Watchers, &expanded), &["max d"]);
+    shows(&sheet, &["a", "[b, d)", "→ c2", "max d"]);
     assert_eq!(
-        count(&sheet, Style::Outlined, Hue::You),
+        count(&sheet, Style::Bold, Hue::You),
         1,
         "b changed last, and only the range has it"
     );
@@ -397,7 +420,8 @@ fn only_the_leader_knows_how_long_a_lease_lives() {
             "{}",
             sheet.answer
         );
-        assert_eq!(texts(&sheet).contains(&EN.closeup.no_heap), id != leader, "the heap");
+        let heap = self::sheet(&timeline, id, Part::Leases, &layer(CloseUpLayer::Heap));
+        assert_eq!(texts(&heap).contains(&EN.closeup.no_heap), id != leader, "the heap");
         assert_eq!(
             sheet
                 .scene
@@ -423,8 +447,9 @@ fn after(flags: &str, lines: &str, member: u64, part: Part) -> CloseUp {
 fn a_synced_watcher_is_only_as_far_as_its_member() {
     let lines = "c2: watch a --endpoints=n2; run 200ms; isolate n2; put a 1 --endpoints=n1";
     let sheet = after("", lines, 2, Part::Watchers);
-    shows(&sheet, &[&EN.closeup.no_changes(N2)]);
-    assert!(sheet.more.contains(EN.watch.group_hint(Group::Synced)), "{}", sheet.more);
+    shows(&sheet, &["synced"]);
+    assert_eq!(generations(&sheet), 0);
+    assert!(sheet.more.contains(EN.closeup.group_hint(Group::Synced)), "{}", sheet.more);
 }
 
 #[test]
@@ -439,9 +464,9 @@ fn a_lease_that_had_run_out_has_no_time_left() {
 fn the_leases_say_what_a_new_leader_would_give_them() {
     let checkpoints = "--experimental-enable-lease-checkpoint";
     for (flags, lines, expected) in [
-        ("", "lease grant 600", EN.leases.from_ttl),
-        ("", "rule lease-full-ttl off; lease grant 600", EN.leases.from_grant),
-        (checkpoints, "lease grant 600; run 320s", EN.leases.from_checkpoint),
+        ("", "lease grant 600", EN.closeup.from_ttl),
+        ("", "rule lease-full-ttl off; lease grant 600", EN.closeup.from_grant),
+        (checkpoints, "lease grant 600; run 320s", EN.closeup.from_checkpoint),
     ] {
         let more = after(flags, lines, 1, Part::Leases).more;
         assert!(more.contains(expected), "{lines}: {more}");

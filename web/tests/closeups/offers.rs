@@ -1,23 +1,23 @@
 //! What a few clicks in a close-up show, in a new cluster.
 
-use super::{following, generations, shows, texts};
+use super::{chosen, generations, shows, texts};
 use crate::{
     checks::legible::faults,
     support::{
         tab::Tab,
-        words::{EN, fill_gap, has_phrase},
+        words::{EN, has_phrase},
     },
 };
 use account::Part;
-use figures::{gesture::Verb, options::Choice};
+use engine::lab::lesson::CloseUpLayer;
+use figures::{
+    gesture::Verb, layouts::closeup::CloseUp, options::Choice, read::closeup::wal_index::WalIndex,
+};
 use model::{
     present::{
-        pictures::closeup::{
-            offers::{
-                OfferKind::{self, *},
-                offers,
-            },
-            wal_index::WalIndex,
+        pictures::offers::{
+            OfferKind::{self, *},
+            offers,
         },
         prepared::Label,
     },
@@ -27,7 +27,6 @@ use model::{
         ui::level::Level,
     },
 };
-use web::views::pictures::inside::closeup::CloseUp;
 
 pub struct Visitor {
     pub tab: Tab,
@@ -42,9 +41,26 @@ impl Visitor {
         Visitor { tab, clicks: 0 }
     }
 
+    pub fn with_layer(part: Part, layer: CloseUpLayer) -> Visitor {
+        let mut visitor = Visitor::open(part);
+        visitor.tab.hand(GestureMsg::Choose(part, super::layer(layer)));
+        visitor
+    }
+
+    /// Returns how many characters the terminal has, apart from a watch's events, which it folds.
+    fn printed(&self) -> usize {
+        let lines = self.tab.state.lab.terminals.scrollback.lines().iter();
+        lines
+            .map(|line| line.text.to_string())
+            .filter(|it| !it.starts_with("PUT"))
+            .map(|it| it.len())
+            .sum()
+    }
+
     pub fn picture(&self) -> CloseUp {
         let state = &self.tab.state;
-        following(&state.lab, state.member().unwrap(), state.ui.level.part().expect("a close-up"))
+        let part = state.ui.level.part().expect("a close-up");
+        chosen(&state.lab, state.member().unwrap(), part, &state.ui.options.choice)
     }
 
     /// Clicks, and waits until one picture has all these texts.
@@ -72,9 +88,7 @@ impl Visitor {
             self.tab.wait(200.0);
             let picture = self.picture();
             assert_eq!(faults(&picture.scene), [""; 0]);
-            if wanted.iter().all(|text| {
-                texts(&picture).iter().any(|it| has_phrase(it, text) && !it.starts_with("$ "))
-            }) {
+            if wanted.iter().all(|text| texts(&picture).iter().any(|it| has_phrase(it, text))) {
                 return;
             }
         }
@@ -85,41 +99,53 @@ impl Visitor {
 #[test]
 fn an_entry_is_committed_without_the_slowest_follower() {
     let mut visitor = Visitor::open(Part::Raft);
-    visitor.click(
-        SlowFollower,
-        &[&EN.closeup.committed_up_to(13), "4 of 5", EN.rows.slow_disk, "sent"],
-    );
-    visitor.click(FastFollower, &["5 of 5"]);
-    visitor.click(HandOver, &[EN.closeup.election_timer, "term 3"]);
+    visitor.click(SlowFollower, &["match 13 · next 14", "match 12 · next 14", EN.rows.slow_disk]);
+    visitor.click(FastFollower, &[]);
     visitor.tab.wait(15_000.0);
-    visitor.click(TakeOver, &[EN.closeup.matching]);
+    assert!(!texts(&visitor.picture()).contains(&"match 12 · next 14"));
+    visitor.click(HandOver, &["term 3"]);
+    visitor.tab.wait(15_000.0);
+    visitor.click(TakeOver, &["term 4"]);
 }
 
 #[test]
-fn a_segment_fills_and_a_restart_finds_a_damaged_record() {
-    let mut visitor = Visitor::open(Part::Wal);
-    visitor.click(FlipBit, &["damaged", EN.closeup.is_down]);
+fn a_restart_finds_a_damaged_record() {
+    let mut visitor = Visitor::with_layer(Part::Wal, CloseUpLayer::Records);
+    visitor.click(FlipBit, &["damaged"]);
     visitor.click(Restart, &[EN.closeup.fatal]);
-    visitor.click(FlipBack, &[EN.closeup.safe_on_disk]);
-    visitor.click(Restart, &[&fill_gap(EN.closeup.replayed, "last", 12)]);
+    visitor.click(FlipBack, &["entry 12"]);
+    visitor.click(Restart, &[]);
+    visitor.tab.wait(5_000.0);
+    assert_eq!(visitor.picture().answer, EN.closeup.nothing_to_lose);
+}
 
-    Visitor::open(Part::Wal).click(FillSegment, &["segment 1"]);
+#[test]
+fn a_segment_is_cut_released_and_purged() {
+    let mut visitor = Visitor::open(Part::Wal);
+    for next in ["segment 1", "segment 2", "segment 3"] {
+        visitor.click(FillSegment, &[next]);
+        visitor.tab.wait(15_000.0);
+    }
+    visitor.click(Snapshot, &[EN.inside.snapshot_at, EN.inside.released, EN.inside.deleted]);
+    assert!(visitor.printed() < 2000, "{} characters", visitor.printed());
 }
 
 #[test]
 fn a_generation_is_compacted_away() {
     let mut visitor = Visitor::open(Part::KeyIndex);
-    visitor.click(Write, &[&EN.closeup.generation_open(2)]);
-    visitor.click(Delete, &[&EN.closeup.generation_ended(2, 3)]);
-    visitor.click(Recreate, &[&EN.closeup.generation_open(4)]);
+    for (kind, revision) in [(Write, "2"), (Delete, "3"), (Recreate, "4")] {
+        visitor.click(kind, &[revision]);
+        visitor.tab.wait(15_000.0);
+    }
     assert_eq!(generations(&visitor.picture()), 2);
-    visitor.click(Compact, &[&EN.inside.compacted_at(4), "gone"]);
+    visitor.click(Compact, &[&EN.inside.compacted_at(4)]);
+    visitor.tab.wait(15_000.0);
     assert_eq!(generations(&visitor.picture()), 1);
 }
 
 #[test]
 fn only_a_defragmentation_shrinks_the_file() {
-    let mut visitor = Visitor::open(Part::Database);
+    let mut visitor = Visitor::with_layer(Part::Database, CloseUpLayer::File);
     let mut size_after = |kind, wanted| {
         visitor.click(kind, &[wanted]);
         visitor.tab.wait(15_000.0);
@@ -127,26 +153,33 @@ fn only_a_defragmentation_shrinks_the_file() {
         let machine = state.lab.timeline().world().machine(state.member().unwrap()).unwrap();
         machine.server.as_ref().unwrap().store().backend().sizes().0
     };
-    let filled = size_after(FillPages, "rev ");
+    let filled = size_after(FillPages, EN.closeup.file);
     assert!(size_after(Compact, "free") >= filled);
     assert!(size_after(Defragment, EN.closeup.given_back) < filled);
 }
 
 #[test]
-fn a_watcher_catches_up_and_then_becomes_a_victim() {
+fn a_watcher_catches_up_becomes_a_victim_and_comes_back() {
     let mut visitor = Visitor::open(Part::Watchers);
-    visitor.click(Write, &[&EN.closeup.finds_watchers("pet")]);
-    visitor.click(WatchPast, &[&EN.closeup.reads_from(2)]);
-    visitor.sees(&[EN.closeup.caught_up, "✓"]);
-    visitor.click(StopReading, &[EN.closeup.not_reading]);
-    visitor.click(FillQueue, &["held", "full"]);
-    visitor.click(ReadAgain, &["empty"]);
+    visitor.click(Write, &["pet"]);
+    visitor.tab.wait(15_000.0);
+    visitor.click(WatchPast, &["unsynced"]);
+    let sees_answer = |visitor: &mut Visitor, answer: String| {
+        visitor.tab.wait(60_000.0);
+        assert_eq!(visitor.picture().answer, answer);
+    };
+    sees_answer(&mut visitor, EN.closeup.synced(1));
+    visitor.click(StopReading, &[]);
+    visitor.click(FillQueue, &["victim", &EN.closeup.part_of(128, 128)]);
+    visitor.click(ReadAgain, &[]);
+    sees_answer(&mut visitor, EN.closeup.synced(1));
+    assert!(visitor.printed() < 2000, "{} characters", visitor.printed());
 }
 
 #[test]
 fn a_lease_is_kept_alive_and_then_ends() {
     let mut visitor = Visitor::open(Part::Leases);
-    visitor.click(Grant, &["lease A", "granted"]);
+    visitor.click(Grant, &["Lease A", "granted"]);
     visitor.click(Attach, &["toy"]);
     visitor.click(LetTimePass, &[&EN.closeup.left("5.8 s")]);
     visitor.click(KeepAlive, &["keepalive"]);
@@ -158,8 +191,8 @@ fn the_key_index_follows_your_read_once_it_is_served() {
     let mut visitor = Visitor::open(Part::KeyIndex);
     visitor.tab.script("put pet cat; put toy ball; put pet dog; put toy bone");
     visitor.tab.type_line("get pet --rev=3");
-    assert!(!texts(&visitor.picture()).iter().any(|it| it.contains("mod_revision")));
-    visitor.sees(&["mod_revision 2"]);
+    assert!(!texts(&visitor.picture()).contains(&&*EN.closeup.read_at(3)));
+    visitor.sees(&[&EN.closeup.read_at(3)]);
     assert_eq!(visitor.picture().answer, EN.closeup.was(3, "pet", "cat"));
 }
 
@@ -189,7 +222,7 @@ fn a_read_that_finds_nothing_lights_no_row() {
         visitor.tab.script("put pet cat");
         visitor.tab.type_line(line);
         visitor.tab.wait(15_000.0);
-        assert!(!texts(&visitor.picture()).iter().any(|it| it.contains("mod_revision")), "{line}");
+        assert_eq!(super::truth::named(&visitor.picture(), "to row").count(), 0, "{line}");
     }
 }
 

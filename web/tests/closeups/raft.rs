@@ -16,7 +16,7 @@ use engine::{
 };
 use model::text::Words;
 use std::rc::Rc;
-use web::views::pictures::inside::raft::table::of_raft;
+use web::views::pictures::inside::raft::of_raft;
 
 /// A group of raft members without servers. Members in `cut` neither get nor send messages.
 struct Group {
@@ -135,7 +135,7 @@ fn a_joint_configuration_shows_both_halves_with_their_quorums() {
             &text.listed(&format!("{}, {quorum}", text.voters_incoming), "n1, n2, n4"),
             &text.listed(text.learners_next, "n3"),
             &text.listed(&format!("{}, {quorum}", text.voters_outgoing), "n1, n2, n3"),
-            text.joint_stays,
+            EN.closeup.joint_stays,
         ],
     );
 
@@ -160,7 +160,7 @@ fn a_joint_configuration_that_is_left_by_itself_says_so() {
     };
     let group = Group::new(4, conf_state, |config| config.pre_vote = true);
     let page = group.view(2);
-    has(&page, &[EN.raft.joint_leaves]);
+    has(&page, &[EN.closeup.joint_leaves]);
     assert!(!has_phrase(&page, EN.raft.quorum_agreed), "a follower does not know what others have");
 }
 

@@ -1,10 +1,13 @@
-//! What each close-up draws, checked against the engine at random moments. The engine is asked in
+//! What each layer of a close-up draws, checked against the engine at random moments. The engine is asked in
 //! other ways than the close-ups ask it.
 
-use super::following;
-use crate::support::{
-    random_run::{at_moments_of_run, runs},
-    words::EN,
+use super::{chosen, layer, layers};
+use crate::{
+    checks::truth::is_true_of_member,
+    support::{
+        random_run::{at_moments_of_run, runs},
+        words::EN,
+    },
 };
 use account::Part;
 use engine::{
@@ -20,24 +23,26 @@ use engine::{
         snap,
         wal::{self, Decoded},
     },
+    lab::lesson::CloseUpLayer,
     sim::{Action, Machine, Scenario, World, timeline::Timeline},
 };
 use figures::{
-    read::{entry::label::Label, inside::watchers::is_watched},
+    layouts::closeup::CloseUp,
+    read::{
+        closeup::{lease_chart::LeaseChart, pages::PageUse},
+        entry::label::{self, Label},
+        inside::watchers::is_watched,
+    },
     scene::{Element, ElementKind, Inner, Shape, Style},
 };
-use model::{
-    present::pictures::closeup::{lease_chart::LeaseChart, pages::PageUse},
-    state::lab::Lab,
-};
+use model::state::lab::Lab;
 use std::collections::BTreeMap;
-use web::views::pictures::inside::closeup::CloseUp;
 
 /// The run in which a keepalive comes between two promotions of one moment.
 const RENEWED_AT_PROMOTION: u64 = 210;
 
 /// Returns the elements whose names begin with these words, each with the rest of its name.
-fn named<'a>(
+pub fn named<'a>(
     close_up: &'a CloseUp,
     start: &'a str,
 ) -> impl Iterator<Item = (&'a str, &'a Element)> {
@@ -45,6 +50,14 @@ fn named<'a>(
         let ElementKind::Detail { name, .. } = &element.id.kind else { return None };
         Some((name.strip_prefix(start)?, element))
     })
+}
+
+/// Returns the paths of a member's segments by their numbers.
+pub fn segment_files(machine: &Machine) -> BTreeMap<u64, &str> {
+    let paths = machine.disk.paths(wal::DIR).filter(|path| path.ends_with(".wal"));
+    paths
+        .map(|path| (u64::from_str_radix(&path[wal::DIR.len()..][..16], 16).unwrap(), path))
+        .collect()
 }
 
 fn text(element: &Element) -> String {
@@ -67,196 +80,224 @@ impl Checks {
     }
 
     fn all(&mut self, lab: &Lab, machine: &Machine) {
-        let draw = |part| following(lab, machine.id, part);
-        self.wal(&draw(Part::Wal), machine);
-        let Some(server) = &machine.server else { return };
-        self.raft(&draw(Part::Raft), lab.timeline().world(), server);
-        self.key_index(&draw(Part::KeyIndex), server.store());
-        self.database(&draw(Part::Database), machine, server.store());
-        self.watchers(&draw(Part::Watchers), server);
-        self.leases(&draw(Part::Leases), lab, machine, server);
-    }
-
-    fn raft(&mut self, close_up: &CloseUp, world: &World, server: &EtcdServer) {
-        let raft = &server.raft().raft;
-        let committed = raft.raft_log.committed;
-        for (_, line) in named(close_up, "commit line") {
-            for (index, entry) in named(close_up, "entry ") {
-                let is_committed = index.parse::<u64>().unwrap() <= committed;
-                self.that(
-                    "commit line",
-                    entry,
-                    (entry.rect.center_x() < line.rect.left) == is_committed,
-                );
+        for part in Part::ALL {
+            for open in layers(*part) {
+                self.one(&chosen(lab, machine.id, *part, &layer(*open)), *part, lab, machine);
             }
         }
-        for (id, progress) in raft.tracker.progress.iter().filter(|_| server.is_leader()) {
-            let name = world.name(*id).to_string();
-            for (index, cell) in named(close_up, &format!("{name} ")) {
-                let is_matched = index.parse::<u64>().unwrap() <= progress.matched;
-                self.that("match", cell, (cell.style != Style::Dashed) == is_matched);
+    }
+
+    fn one(&mut self, close_up: &CloseUp, part: Part, lab: &Lab, machine: &Machine) {
+        let world = lab.timeline().world();
+        match (part, &machine.server) {
+            (Part::Wal, _) => {
+                self.segments(close_up, machine);
+                self.records(close_up, machine);
             }
-            for (_, circle) in named(close_up, "member ").filter(|(it, _)| *it == name) {
-                if named(close_up, "majority ")
-                    .any(|(_, band)| band.rect.contains(circle.rect.center()))
-                {
-                    self.that(
-                        "majority",
-                        circle,
-                        progress.matched >= committed && !progress.is_learner,
-                    );
+            (_, None) => {}
+            (Part::Raft, Some(server)) => self.raft(close_up, world, server),
+            (Part::KeyIndex, Some(server)) => self.key_index(close_up, server.store()),
+            (Part::Database, Some(server)) => self.database(close_up, machine, server),
+            (Part::Watchers, Some(server)) => self.watchers(close_up, server),
+            (Part::Leases, Some(server)) => self.leases(close_up, lab, machine, server),
+            (Part::Txn, Some(_)) => {}
+        }
+
+        // these have the widgets of the rows
+        if matches!(part, Part::Raft | Part::KeyIndex | Part::Watchers | Part::Txn) {
+            for element in close_up.scene.elements.iter().filter(|it| it.flight().is_none()) {
+                if let Some(owner) = element.id.member.and_then(|id| world.machine(id)) {
+                    self.that("widget", element, is_true_of_member(element, owner));
                 }
             }
         }
     }
 
-    fn wal(&mut self, close_up: &CloseUp, machine: &Machine) {
+    fn raft(&mut self, close_up: &CloseUp, world: &World, server: &EtcdServer) {
+        let raft = &server.raft().raft;
+        for (id, progress) in raft.tracker.progress.iter().filter(|_| server.is_leader()) {
+            let both = format!("match {} · next {}", progress.matched, progress.next);
+            for (_, label) in named(close_up, &format!("progress {} 0", world.name(*id))) {
+                let said = text(label);
+                self.that("match", label, said == both || both.starts_with(&format!("{said} ·")));
+            }
+        }
+        for (index, tile) in named(close_up, "Apply ") {
+            if let Ok(index) = index.parse::<u64>() {
+                self.that("to apply", tile, index <= raft.raft_log.committed);
+            }
+        }
+        for (index, tile) in named(close_up, "Write ") {
+            if let Ok(index) = index.parse::<u64>() {
+                let is_pale = tile.classes.contains("unsaved");
+                self.that("to write", tile, is_pale == (index > server.stable_index()));
+            }
+        }
+    }
+
+    fn segments(&mut self, close_up: &CloseUp, machine: &Machine) {
+        let (files, elements) = (segment_files(machine), &close_up.scene.elements);
+        for sheet in elements {
+            let ElementKind::Inner(Inner::Segment(seq)) = sheet.id.kind else { continue };
+            let is_deleted = text(sheet) == EN.inside.deleted;
+            self.that("segment", sheet, is_deleted != files.contains_key(&seq));
+            let (Some(path), Some(server)) = (files.get(&seq), &machine.server) else { continue };
+            let is_locked = server.wal().segments().iter().any(|it| it.seq == seq && it.locked);
+            self.that("released", sheet, (sheet.style == Style::Idle) != is_locked);
+
+            let records = wal::inspect(&machine.disk.read(path));
+            for tile in elements.iter().filter(|it| sheet.rect.contains_rect(it.rect)) {
+                let ElementKind::Inner(Inner::Record { index, term }) = tile.id.kind else {
+                    continue;
+                };
+                let is_there = records.iter().any(|record| {
+                    matches!(&record.decoded, Ok(Decoded::Entry(it)) if (it.index, it.term) == (index, term))
+                });
+                self.that("entry in segment", tile, is_there);
+            }
+        }
+        if let Some(pill) = close_up.scene.find(&Inner::Snapshot.of(machine.id)) {
+            let index: u64 = text(pill).rsplit(' ').next().unwrap().parse().unwrap();
+            let name = format!("-{index:016x}.snap");
+            self.that(
+                "snapshot",
+                pill,
+                machine.disk.paths(snap::DIR).any(|it| it.ends_with(&name)),
+            );
+        }
+    }
+
+    fn records(&mut self, close_up: &CloseUp, machine: &Machine) {
         let Some(file) = close_up.scene.elements.iter().find(|it| it.classes == "chosen") else {
             return;
         };
         let path = format!("{}{}", wal::DIR, file.hint);
         let records = wal::inspect(&machine.disk.read(&path));
-        let record = |name: &str| {
-            name.split_once('/').map(|(_, number)| &records[number.parse::<usize>().unwrap()])
-        };
-        for (record, tile) in
-            named(close_up, "record ").filter_map(|(name, it)| Some((record(name)?, it)))
-        {
+        for (name, tile) in named(close_up, "record ") {
+            let Some((_, number)) = name.split_once('/') else { continue };
+            let record = &records[number.parse::<usize>().unwrap()];
             let is_safe = record.offset + record.len <= machine.disk.durable(&path);
             for (_, line) in named(close_up, "fsync") {
                 self.that("fsync", tile, (tile.rect.center_x() < line.rect.left) == is_safe);
             }
-            if let Ok(Decoded::Entry(entry)) = &record.decoded {
-                self.that(
-                    "record",
-                    tile,
-                    tile.texts().next() == Some(&format!("entry {}", entry.index)),
-                );
-            }
         }
-        for (name, label) in named(close_up, "crc of record ") {
+        for (_, label) in named(close_up, "value of crc") {
+            let said = text(label);
             self.that(
                 "checksum",
                 label,
-                text(label).ends_with(&format!("{:08x}", record(name).unwrap().crc)),
+                records.iter().any(|it| said.ends_with(&format!("{:08x}", it.crc))),
             );
         }
     }
 
     fn key_index(&mut self, close_up: &CloseUp, store: &Store) {
         let rows = Vec::from_iter(store.rows());
-        for dot in &close_up.scene.elements {
-            let ElementKind::Change { key, revision } = &dot.id.kind else { continue };
-            let row = rows.iter().rfind(|it| it.kv.key == *key && it.revision.main == *revision);
-            let is_true = row.is_some_and(|row| {
-                if row.tombstone {
-                    dot.shape == Shape::Cross
-                } else {
-                    dot.aliases == [format!("v{}", row.kv.version)]
-                }
-            });
-            self.that("change", dot, is_true);
-
-            if dot.style == Style::Solid {
-                let at = close_up
-                    .command
-                    .as_ref()
-                    .unwrap()
-                    .rsplit("--rev=")
-                    .next()
-                    .unwrap()
-                    .parse()
-                    .unwrap();
-                let options = RangeOptions { limit: 0, revision: at, count: false };
-                let found = store.read().range(KeyRange::One(key), options, &mut Sink::off());
-                self.that("found", dot, found.is_ok_and(|it| it.kvs[0].mod_revision == *revision));
-            }
-        }
-        for (revision, tile) in named(close_up, "row ").filter(|(_, it)| text(it) != "…") {
-            let mut own = rows.iter().filter(|it| it.revision.main.to_string() == revision);
-            let is_true = if tile.style == Style::Hollow {
-                own.next().is_none()
-            } else {
-                own.any(|it| Label::of_row(it).aliases() == tile.aliases)
-            };
-            self.that("row", tile, is_true);
-        }
-    }
-
-    fn database(&mut self, close_up: &CloseUp, machine: &Machine, store: &Store) {
-        let Some(file) = store.backend().file() else { return };
-        let is_switching = machine
-            .server
-            .as_ref()
-            .and_then(|it| it.commits().current())
-            .is_some_and(|it| it.pages_safe);
-        for (_, pointer) in named(close_up, "pointer").filter(|_| !is_switching) {
-            let reopened = Backend::open(&machine.disk.read(snap::DB)).unwrap();
-            let name = format!("meta {}", reopened.file().unwrap().txid());
+        for tile in &close_up.scene.elements {
+            let ElementKind::Inner(Inner::Row(revision)) = tile.id.kind else { continue };
+            let own = rows.iter().filter(|it| it.revision.main == revision);
+            let mut aliases = own.take(1).flat_map(|it| Label::of_row(it).aliases()).peekable();
+            let is_empty = aliases.peek().is_none();
             self.that(
-                "pointer",
-                pointer,
-                named(close_up, &name).any(|(_, it)| {
-                    (it.rect.left..it.rect.right).contains(&pointer.rect.center_x())
-                }),
+                "row",
+                tile,
+                is_empty == (tile.style == Style::Hollow)
+                    && aliases.all(|it| tile.aliases.contains(&it)),
+            );
+        }
+        for (_, tile) in named(close_up, "key ").filter(|(_, it)| !it.aliases.is_empty()) {
+            self.that(
+                "key",
+                tile,
+                store.key_indices().any(|(key, _)| tile.aliases == [label::key(key)]),
             );
         }
 
+        let Some((_, at)) = close_up.command.as_ref().and_then(|it| it.rsplit_once("--rev="))
+        else {
+            return;
+        };
+        let options = RangeOptions { limit: 0, revision: at.parse().unwrap(), count: false };
+        let found = store.read().range(KeyRange::new(&[0], &[0]), options, &mut Sink::off());
+        let kvs = found.map(|it| it.kvs).unwrap_or_default();
+        for (name, arrow) in named(close_up, "to row ") {
+            self.that(
+                "found",
+                arrow,
+                kvs.iter().any(|it| name == format!("{} of {:?}", it.mod_revision, it.key)),
+            );
+        }
+        for (_, label) in named(close_up, "facts") {
+            let facts = kvs.iter().map(|it| {
+                format!(
+                    "create_revision {} · mod_revision {} · version {}",
+                    it.create_revision, it.mod_revision, it.version
+                )
+            });
+            self.that("version", label, Vec::from_iter(facts).contains(&text(label)));
+        }
+    }
+
+    fn database(&mut self, close_up: &CloseUp, machine: &Machine, server: &EtcdServer) {
+        let backend = server.store().backend();
+        let Some(file) = backend.file().filter(|_| server.commits().current().is_none()) else {
+            return;
+        };
+        for (_, label) in named(close_up, "counts") {
+            let reopened = Backend::open(&machine.disk.read(snap::DB)).unwrap();
+            let commit = EN.closeup.commit(reopened.file().unwrap().txid());
+            let is_below = |it: &Element| {
+                it.rect.contains(figures::scene::Point {
+                    x: label.rect.center_x(),
+                    y: it.rect.center_y(),
+                })
+            };
+            let mut metas = named(close_up, "page ").filter(|(_, it)| text(it).ends_with(&commit));
+            self.that("meta page", label, metas.any(|(_, it)| is_below(it)));
+        }
+
         let pages = file.map();
-        let tiles = Vec::from_iter(named(close_up, "file page ").map(|(_, tile)| tile));
+        for (page, tile) in
+            named(close_up, "page ").filter(|(_, it)| !text(it).contains(EN.closeup.meta_page))
+        {
+            let kind = pages.get(page.parse::<usize>().unwrap()).map(|it| it.kind);
+            let is_in_tree = matches!(kind, Some(PageKind::Branch | PageKind::Leaf));
+            self.that("page", tile, is_in_tree == (tile.style == Style::Card));
+        }
+        let tiles = Vec::from_iter(named(close_up, "pages ").map(|(_, tile)| tile));
         if tiles.len() == pages.len() {
-            let (size, in_use) = store.backend().sizes();
+            let (size, in_use) = backend.sizes();
             let free = tiles.iter().filter(|it| it.style == Style::Hollow).count() as u64;
             self.that("free pages", tiles[0], free * file.page_size() == size - in_use);
         }
-        for (name, tile) in named(close_up, "page ") {
-            let Some(page) =
-                tile.texts().find_map(|it| it.strip_prefix("page ")?.parse::<usize>().ok())
-            else {
-                continue;
-            };
-            if name.starts_with(&format!("{} ", file.txid())) {
-                self.that(
-                    "new page",
-                    tile,
-                    matches!(pages[page].kind, PageKind::Branch | PageKind::Leaf),
-                );
-            } else {
-                self.that("old page", tile, pages[page].kind == PageKind::Pending);
-            }
+        for (_, tile) in named(close_up, "bucket ").filter(|(_, it)| !text(it).is_empty()) {
+            let name = text(tile);
+            let bytes = machine.disk.read(snap::DB);
+            self.that("bucket", tile, bytes.windows(name.len()).any(|it| it == name.as_bytes()));
         }
     }
 
     fn watchers(&mut self, close_up: &CloseUp, server: &EtcdServer) {
-        let all = server.watches().watchable();
-        for label in &close_up.scene.elements {
-            let ElementKind::Inner(Inner::Watcher(id)) = label.id.kind else { continue };
-            let groups = [
-                ("Synced", all.synced().contains(id)),
-                ("Unsynced", all.unsynced().contains(id)),
-                ("Victim", all.victims().contains_key(&id)),
-            ];
-            for (group, is_member) in groups {
-                self.that(
-                    "group",
-                    label,
-                    named(close_up, group).any(|(_, it)| it.rect.contains(label.rect.center()))
-                        == is_member,
-                );
-            }
-
+        let (all, store) = (server.watches().watchable(), server.store());
+        let rows = Vec::from_iter(store.rows());
+        for mark in &close_up.scene.elements {
+            let ElementKind::Inner(Inner::Event(id, revision)) = mark.id.kind else { continue };
             let watcher = all.watcher(id).unwrap();
-            for (revision, mark) in named(close_up, &format!("event {id:?} ")) {
-                let revision: i64 = revision.parse().unwrap();
-                let is_its_key = server.store().rows().any(|it| {
+            let is_its_key = revision <= store.compact_revision()
+                || rows.iter().any(|it| {
                     it.revision.main == revision && is_watched(&watcher.watched, &it.kv.key)
                 });
-                self.that(
-                    "event",
-                    mark,
-                    is_its_key && text(mark).is_empty() == (revision >= watcher.min_revision),
-                );
-            }
+            self.that("event", mark, is_its_key && revision < watcher.min_revision);
+        }
+
+        let newest = rows.iter().find(|it| it.revision.main == store.revision());
+        let is_found = all.watchers().any(|(id, it)| {
+            all.synced().contains(id)
+                && newest.is_some_and(|row| is_watched(&it.watched, &row.kv.key))
+        });
+        let entries = named(close_up, "key ").chain(named(close_up, "node "));
+        for (_, tile) in entries.filter(|(_, it)| !matches!(it.shape, Shape::Curve(_))) {
+            self.that("lookup", tile, tile.style != Style::Bold || is_found);
         }
     }
 
@@ -274,8 +315,9 @@ impl Checks {
             !timeline.acts().iter().any(|it| matches!(it.action, Action::ClockRate { .. }));
         let chart = LeaseChart::new(timeline, &lab.steps().leases, machine.id, lessor, None, 3);
         for line in chart.lines.iter().filter(|it| it.revoked.is_none()) {
-            let name =
-                close_up.scene.find(&Inner::Lease(line.id).of(machine.id)).expect("its name");
+            let Some(name) = close_up.scene.find(&Inner::Lease(line.id).of(machine.id)) else {
+                continue;
+            };
             let left = lessor
                 .lookup(line.id)
                 .and_then(|it| it.expiry)
@@ -299,7 +341,7 @@ fn nothing_that_is_drawn_is_false_in_random_runs_with_faults() {
                 Some(MachineId(1 + rng.below(world.members())))
             };
             if let Some(machine) = member.and_then(|it| world.machine(it))
-                && rng.chance(150)
+                && rng.chance(80)
             {
                 checks.all(lab, machine);
                 assert_eq!(
@@ -311,7 +353,18 @@ fn nothing_that_is_drawn_is_false_in_random_runs_with_faults() {
             }
         });
     }
-    assert_eq!(checks.counts.len(), 17, "every kind has come up: {:?}", checks.counts);
+
+    // a random run seldom lives to see a purge
+    let mut lab = Lab::paused(Timeline::new(Scenario::new(1, 7)));
+    lab.run_to_end(
+        "cluster 1 --seed=7 --segment-size-bytes=550 --snapshot-count=10 --max-wals=3; run 2s",
+    );
+    for _ in 0..30 {
+        lab.run_to_end("put pet cat; run 20ms");
+        checks.all(&lab, lab.timeline().world().machine(MachineId(1)).unwrap());
+    }
+    assert_eq!(checks.lies, [""; 0]);
+    assert_eq!(checks.counts.len(), 22, "every kind has come up: {:?}", checks.counts);
 }
 
 #[test]
@@ -319,12 +372,12 @@ fn the_pages_that_a_compaction_has_freed_are_drawn_as_they_are_counted() {
     let mut lab = Lab::paused(Timeline::new(Scenario::new(1, 7)));
     lab.run_to_end("run until leader; load 100/s put --keys=1 --size=2000 --for=200ms; run 1s");
     lab.run_to_end("compaction 20; run 500ms");
-    let close_up = following(&lab, MachineId(1), Part::Database);
+    let close_up = chosen(&lab, MachineId(1), Part::Database, &layer(CloseUpLayer::File));
     super::shows(&close_up, &[EN.closeup.page_use_long(PageUse::Replaced)]);
 
     let machine = lab.timeline().world().machine(MachineId(1)).unwrap();
     let mut checks = Checks::default();
-    checks.database(&close_up, machine, machine.server.as_ref().unwrap().store());
+    checks.database(&close_up, machine, machine.server.as_ref().unwrap());
     assert_eq!((checks.counts["free pages"], checks.lies), (1, Vec::new()));
 }
 
@@ -334,18 +387,18 @@ fn the_pictures_of_an_earlier_moment_are_caught() {
     lab.run_to_end("run until leader; run 1s; put a 1; put a 2; run 300ms; request c1 put a 3");
     let leader = lab.timeline().world().leader().unwrap();
     lab.run_to_end("run until entries-appended");
-    let [raft, wal, keys, database] = [Part::Raft, Part::Wal, Part::KeyIndex, Part::Database]
-        .map(|it| following(&lab, leader, it));
+    let earlier = Part::ALL.iter().flat_map(|part| {
+        layers(*part).iter().map(|open| (*part, chosen(&lab, leader, *part, &layer(*open))))
+    });
+    let earlier = Vec::from_iter(earlier);
     lab.run_to_end("run 300ms; compaction 4; run 300ms");
 
-    let (world, mut checks) = (lab.timeline().world(), Checks::default());
-    let machine = world.machine(leader).unwrap();
-    let server = machine.server.as_ref().unwrap();
-    checks.raft(&raft, world, server);
-    checks.wal(&wal, machine);
-    checks.key_index(&keys, server.store());
-    checks.database(&database, machine, server.store());
-    for kind in ["commit line", "match", "fsync", "change", "row", "pointer"] {
+    let (machine, mut checks) =
+        (lab.timeline().world().machine(leader).unwrap(), Checks::default());
+    for (part, close_up) in &earlier {
+        checks.one(close_up, *part, &lab, machine);
+    }
+    for kind in ["widget", "match", "fsync", "row", "meta page"] {
         assert!(checks.lies.iter().any(|it| it.starts_with(kind)), "{kind} in {:?}", checks.lies);
     }
 }

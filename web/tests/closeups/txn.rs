@@ -1,6 +1,6 @@
 //! Transactions: the composer's three, and what the close-up says about any other.
 
-use super::{following, offers::Visitor, shows, texts};
+use super::{chosen, following, layer, offers::Visitor, shows};
 use crate::{
     checks::legible::faults,
     support::{
@@ -9,10 +9,13 @@ use crate::{
     },
 };
 use account::Part;
-use engine::base::{MachineId, Rng};
-use figures::gesture::Verb;
+use engine::{
+    base::{MachineId, Rng},
+    lab::lesson::CloseUpLayer,
+};
+use figures::{gesture::Verb, options::Choice, read::closeup::txn::Txn};
 use model::{
-    present::pictures::closeup::offers::OfferKind,
+    present::pictures::offers::OfferKind,
     state::{
         lab::composer::{Composer, Condition},
         msg::Msg,
@@ -41,18 +44,13 @@ fn each_condition_holds_only_once_for_any_key() {
 #[test]
 fn of_two_that_race_one_writes_and_the_other_changes_nothing() {
     let mut visitor = Visitor::open(Part::Txn);
-    visitor.click(
-        OfferKind::Race,
-        &[&EN.closeup.entry(13), &EN.closeup.entry(14), EN.closeup.not_applied],
-    );
-    let picture = visitor.picture();
-    assert!(!texts(&picture).contains(&"SUCCESS"), "both are in the log before one is applied");
+    visitor.click(OfferKind::Race, &[]);
     visitor.sees(&[
         "SUCCESS",
         "FAILURE",
         EN.closeup.found_nothing,
         &EN.closeup.found_create(2),
-        EN.rows.no_change,
+        EN.closeup.no_revision,
     ]);
     visitor.click(OfferKind::RaceAgain, &[&EN.closeup.found_create(4)]);
 }
@@ -109,7 +107,15 @@ fn what_is_found_is_what_the_store_had_before_the_entry() {
             "{line}"
         );
         assert_eq!(faults(&close_up.scene), [""; 0]);
-        answers.insert((close_up.answer.clone(), texts(&close_up).contains(&EN.closeup.no_entry)));
+        let branches =
+            chosen(&tab.state.lab, MachineId(1), Part::Txn, &layer(CloseUpLayer::Branches));
+        shows(&branches, &[&found]);
+        let is_logged =
+            tab.state.lab.timeline().world().machine(MachineId(1)).and_then(|machine| {
+                let (lab, choice) = (&tab.state.lab, &Choice::default());
+                Txn::read(lab.timeline(), lab.steps(), machine, choice).last()?.index
+            });
+        answers.insert((close_up.answer.clone(), is_logged.is_some()));
     }
     assert_eq!(answers.len(), 4, "both branches, with and without an entry: {answers:?}");
 }
@@ -118,7 +124,8 @@ fn what_is_found_is_what_the_store_had_before_the_entry() {
 fn a_comparison_after_a_false_one_is_not_evaluated() {
     let mut tab =
         Tab::playing("put a 1; only-if mod a = 2 and value a = 5 and version a = 1 then del a");
-    let picture = |tab: &Tab| following(&tab.state.lab, MachineId(2), Part::Txn);
+    let picture =
+        |tab: &Tab| chosen(&tab.state.lab, MachineId(2), Part::Txn, &layer(CloseUpLayer::Branches));
     shows(
         &picture(&tab),
         &[&EN.closeup.found_mod(2), &EN.closeup.found_value("1"), EN.closeup.found_skipped],

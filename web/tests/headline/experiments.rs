@@ -278,7 +278,7 @@ fn a_segment_ends() {
         visitor.tab.wait(2000.0);
         let scene = visitor.reads(&EN.steps.segment_cut(leader)[1]);
         assert_eq!(visitor.server(visitor.leader()).wal().segments().len(), 2);
-        assert!(has_text(&scene, &EN.inside.segment(1)));
+        assert!(has_text(&scene, &EN.inside.segments(0, 1)));
     });
 }
 

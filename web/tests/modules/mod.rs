@@ -3,9 +3,10 @@
 mod random;
 
 use crate::{checks::legible::faults, support::tab::Tab};
+use figures::read::modules::Module;
 use figures::scene::{Element, ElementKind, Hue, Scene, Style, Theme};
 use model::{
-    present::{figure::FigurePlan, pictures::modules::Module},
+    present::figure::FigurePlan,
     state::{
         State,
         msg::{ArticleMsg, LessonMsg, Msg},

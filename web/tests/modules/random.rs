@@ -29,34 +29,25 @@ use engine::{
     sim::{Event, MomentId, PacketKind, Peer, What, timeline::Timeline},
 };
 use figures::{
+    layouts::modules,
     options::{Opened, Options},
+    read::modules::{Leg, Module},
     scene::{Hue, Scene, Theme},
 };
-use model::{
-    present::pictures::modules::{Leg, Module},
-    state::lab::Lab,
-    text::Words,
-};
+use model::{state::lab::Lab, text::Words};
 use std::collections::{BTreeMap, BTreeSet};
-use web::views::pictures::modules;
 
 /// An article on a laptop, on a tablet and on two phones, and a slide.
 const WIDTHS: [i32; 6] = [780, 700, 600, 358, 328, 1100];
 
 fn draw(words: Words, timeline: &Timeline, story: &Story, done: usize, width: i32) -> Scene {
     let theme = Theme::estimated();
-    let opened = Opened { member: story.member, story: Some((story, done)), prefers_cards: false };
+    let opened = Opened { member: story.member, story: Some((story, done)) };
     let options =
         Options { opened: Some(opened), followed: Some(story.id), ..drawing::options(words) };
     let height = if width > 780 { 560 } else { modules::height(&theme, width) };
-    drawing::of_timeline(
-        words,
-        timeline,
-        &drawing::figure(View::Modules, &[]),
-        (width, height),
-        &options,
-    )
-    .scene
+    drawing::of_timeline(timeline, &drawing::figure(View::Modules, &[]), (width, height), &options)
+        .scene
 }
 
 /// What a member's own decisions say of one request.

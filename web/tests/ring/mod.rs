@@ -16,8 +16,8 @@ use figures::{
     options::{Choice, Options},
     read::{intent::Phrase, reply::replies},
     scene::{
-        Axis, Clock, Element, ElementKind, Gauge, Hue, Inner, Pace, Point, Pose, Ring, Scene,
-        Shape, Style, Transition,
+        Axis, Clock, Element, ElementKind, Hue, Inner, Pace, Point, Pose, Ring, Scene, Shape,
+        Style, Transition,
     },
 };
 use model::{state::lab::Lab, text::Words};
@@ -32,7 +32,7 @@ fn picture(words: Words, timeline: &Timeline, room: (i32, i32)) -> Picture {
 /// On a narrow stage, your card isn't beside the picture.
 fn picture_of(words: Words, timeline: &Timeline, room: (i32, i32), choice: &Choice) -> Picture {
     let prompt = (room.0 > 600).then_some(Point { x: -24, y: room.1 / 2 });
-    picture_with(timeline, room, prompt, choice)
+    picture_with(words, timeline, room, prompt, choice)
 }
 
 fn picture_with(
@@ -43,13 +43,7 @@ fn picture_with(
     choice: &Choice,
 ) -> Picture {
     let options = Options { prompt, choice: choice.clone(), ..drawing::options(words) };
-    drawing::of_timeline(
-        words,
-        timeline,
-        &drawing::figure(View::Ring, &[]),
-        (width, height),
-        &options,
-    )
+    drawing::of_timeline(timeline, &drawing::figure(View::Ring, &[]), (width, height), &options)
 }
 
 pub fn ring(lab: &Lab) -> Scene {
@@ -221,8 +215,8 @@ fn a_lease_runs_down_at_the_leader() {
             bar.map(|it| it.rect.width())
         };
         Some(
-            100 * width(|it| matches!(it, Inner::Level(Gauge::Lease(_))))?
-                / width(|it| matches!(it, Inner::Track(Gauge::Lease(_))))?,
+            100 * width(|it| matches!(it, Inner::Level(_)))?
+                / width(|it| matches!(it, Inner::Track(_)))?,
         )
     };
     let mut lab = after(3, "lease grant 10");

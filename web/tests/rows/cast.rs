@@ -12,10 +12,7 @@ use engine::{
     sim::{MomentId, timeline::Timeline},
 };
 use figures::{
-    layouts::{
-        ring::triangle_height,
-        rows::{figure_height, machine_height},
-    },
+    layouts::{inside, ring::triangle_height, rows::figure_height},
     omitted::Omitted,
     options::{Opened, Options, Section},
     read::intent::refusals,
@@ -51,16 +48,16 @@ fn draw(view: View, lab: &Lab, start: MomentId, figure: Figure, width: i32) -> S
     let height = match view {
         View::Rows => figure_height(&theme, omitted.shown_members(members), omitted, width),
         View::Ring => triangle_height(&theme, width),
-        _ => machine_height(&theme, omitted, width),
+        _ => inside::height(&theme, omitted, members, width),
     };
-    let opened = Opened { member: N1, story: None, prefers_cards: false };
+    let opened = Opened { member: N1, story: None };
     let options = Options {
         section: Section { start: Some(start), first_term: Some(4), ..Section::default() },
         opened: (view == View::Inside).then_some(opened),
         has_clients: true,
         ..drawing::options(Words::EN)
     };
-    drawing::of_lab(Words::EN, lab, &figure, (width, height), &options).scene
+    drawing::of_lab(lab, &figure, (width, height), &options).scene
 }
 
 fn entries(scene: &Scene, member: MachineId) -> Vec<&str> {

@@ -54,7 +54,7 @@ fn figure(
     let section =
         Section { start: Some(start), hides_fate: true, hides_routine: true, ..Section::default() };
     let options = Options { section, has_clients: true, ..drawing::options(words) };
-    drawing::of_lab(words, lab, &drawing::figure(View::Rows, without), size, &options).scene
+    drawing::of_lab(lab, &drawing::figure(View::Rows, without), size, &options).scene
 }
 
 /// Returns the figure of three members after the commands of an earlier section, and then its own.

@@ -12,9 +12,9 @@ use crate::{
 };
 use engine::base::{MachineId, Rng};
 use figures::{
-    options::Half,
+    layouts::inside,
     read::staging::MemberPart,
-    scene::{ElementKind, Id, Inner, Rect, Ring, Scene, Style, Theme},
+    scene::{ElementKind, Id, Inner, Rect, Scene, Style, Theme},
 };
 use model::{
     state::{
@@ -27,7 +27,6 @@ use model::{
     text::Words,
 };
 use std::collections::BTreeMap;
-use web::views::pictures::inside::figure_height;
 
 const N1: MachineId = MachineId(1);
 /// The width of a figure on a laptop and on a phone, and its greatest height there.
@@ -35,12 +34,12 @@ const FIGURES: [(i32, i32); 2] = [(780, 450), (358, 430)];
 
 fn frames(scene: &Scene) -> impl Iterator<Item = (Id, Rect)> {
     let frames = scene.elements.iter().filter(|it| {
-        matches!(it.id.kind, ElementKind::Inner(Inner::Zone(_) | Inner::Disk | Inner::Outline))
+        matches!(it.id.kind, ElementKind::Inner(Inner::Zone(_) | Inner::Disk | Inner::Memory))
     });
     frames.map(|it| (it.id.clone(), it.rect))
 }
 
-fn has_card(scene: &Scene, part: MemberPart) -> bool {
+fn has_part(scene: &Scene, part: MemberPart) -> bool {
     frames(scene).any(|(id, _)| id.kind == ElementKind::Inner(Inner::Zone(part)))
 }
 
@@ -74,21 +73,22 @@ fn figures(name: &str) -> Vec<(String, State)> {
 fn all_figures() -> impl Iterator<Item = (String, State)> {
     let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../static/lessons/en"));
     let files = folder.expect("the lessons").flatten();
-    let all = files.flat_map(|file| figures(&file.file_name().to_string_lossy()));
-    // a bare machine has no cards, and `cast.rs` looks at it
-    all.filter(|(_, state)| {
-        !figures::layouts::rows::is_machine(model::present::stage::omitted(state))
-    })
+    files.flat_map(|file| figures(&file.file_name().to_string_lossy()))
+}
+
+fn figure_height(state: &State, width: i32) -> i32 {
+    let omitted = model::present::stage::omitted(state);
+    let members = omitted.shown_members(state.lab.timeline().world().members() as usize);
+    inside::height(&Theme::estimated(), omitted, members, width)
 }
 
 fn draw(words: Words, state: &State, width: i32, spare_height: i32) -> Scene {
-    let theme = Theme::estimated();
-    let height = figure_height(&theme, model::present::stage::omitted(state), width) + spare_height;
+    let height = figure_height(state, width) + spare_height;
     drawing::of_state(words, state, Room::new(width as u32, height as u32), false).scene
 }
 
 #[test]
-fn no_card_and_no_border_moves_during_a_story() {
+fn no_part_moves_during_a_story() {
     let own = after(5, "");
     let rooms = ROOMS.map(|room| (room, false)).into_iter().chain(FIGURES.map(|it| (it, true)));
     for story_id in StoryId::ALL {
@@ -97,6 +97,10 @@ fn no_card_and_no_border_moves_during_a_story() {
             let viewer = Viewer { room, is_figure, open: Some(story.member), ..Viewer::default() };
             let mut places = BTreeMap::new();
             for (_, scene) in pictures(&mut lab, &story, &viewer) {
+                // the other steps are in the rows or in a close-up
+                if !has_part(&scene, MemberPart::Wal) {
+                    continue;
+                }
                 for (id, rect) in frames(&scene) {
                     let first = *places.entry(id.clone()).or_insert(rect);
                     assert_eq!(rect, first, "{id} in {story_id:?}, {room:?}");
@@ -107,34 +111,24 @@ fn no_card_and_no_border_moves_during_a_story() {
 }
 
 #[test]
-fn an_empty_card_only_has_a_place_in_play_and_in_its_own_story() {
-    let own = after(3, "");
-    let viewer = Viewer { open: Some(N1), ..Viewer::default() };
-    let (_, play) = viewer.look(&own);
-    for part in [MemberPart::Watchers, MemberPart::Leases] {
-        assert!(play.find(&Inner::Zone(part).of(N1)).is_some_and(|it| it.rect.height() < 38));
-    }
-
-    for (story_id, expected) in [
-        (StoryId::Put, [false, false]),
-        (StoryId::Unsynced, [true, false]),
-        (StoryId::Grant, [false, true]),
+fn watchers_and_leases_only_have_a_place_once_there_are_any() {
+    for (lines, expected) in [
+        ("", [false, false]),
+        ("c2: watch pet --endpoints=n1; run 200ms", [true, false]),
+        ("lease grant 60; run 200ms", [false, true]),
     ] {
-        let PreparedStory { mut lab, story, .. } = make(&own, story_id, N1).expect("it plays");
-        let viewer = Viewer { open: Some(story.member), ..Viewer::default() };
-        let (_, scene) = &pictures(&mut lab, &story, &viewer)[0];
-        let drawn = [MemberPart::Watchers, MemberPart::Leases].map(|it| has_card(scene, it));
-        assert_eq!(drawn, expected, "{story_id:?}");
+        let (_, scene) = Viewer { open: Some(N1), ..Viewer::default() }.look(&after(3, lines));
+        let drawn = [MemberPart::Watchers, MemberPart::Leases].map(|it| has_part(&scene, it));
+        assert_eq!(drawn, expected, "{lines}");
     }
 }
 
 #[test]
-fn every_figure_of_a_lesson_fits_its_stage_with_both_halves() {
+fn every_figure_of_a_lesson_fits_its_stage() {
     let (mut found, mut count) = (Vec::new(), 0);
     for (name, state) in all_figures() {
         for (width, most) in FIGURES {
-            let height =
-                figure_height(&Theme::estimated(), model::present::stage::omitted(&state), width);
+            let height = figure_height(&state, width);
             assert!(height <= most, "{name}");
             for words in [Words::EN, Words::chinese()] {
                 let scene = draw(words, &state, width, 0);
@@ -143,15 +137,13 @@ fn every_figure_of_a_lesson_fits_its_stage_with_both_halves() {
                     continue;
                 }
                 assert_eq!((scene.width, scene.height), (width, height), "{name}");
-                assert!(has_card(&scene, MemberPart::Database), "{name}");
-                assert!(scene.find(&Ring::You.shared()).is_some(), "{name}");
                 found.extend(faults(&scene).iter().map(|it| format!("{it} ({name}, {width})")));
                 count += 1;
             }
         }
     }
     assert_none(found);
-    assert!(count > 60, "only {count} figures");
+    assert!(count > 40, "only {count} figures");
 }
 
 #[test]
@@ -163,13 +155,11 @@ fn a_figure_fits_whatever_the_reader_adds() {
             lab.run_to_end(&random_line(&mut rng, members));
             lab.run_to_end(&format!("run {}ms", 1 + rng.below(250)));
             for room in FIGURES {
-                let half = Some(Half::Log);
-                let viewer =
-                    Viewer { room, half, is_figure: true, open: Some(N1), ..Viewer::default() };
+                let viewer = Viewer { room, is_figure: true, open: Some(N1), ..Viewer::default() };
                 let (_, scene) = viewer.look(&lab);
                 assert_eq!((scene.width, scene.height), room);
                 assert!(
-                    has_card(&scene, MemberPart::Wal) && has_card(&scene, MemberPart::Database)
+                    has_part(&scene, MemberPart::Wal) && has_part(&scene, MemberPart::Database)
                 );
                 found.extend(faults(&scene).iter().map(|it| format!("{it} ({members}, {room:?})")));
             }
@@ -182,13 +172,12 @@ fn a_figure_fits_whatever_the_reader_adds() {
 fn the_bare_plan_goes_dark_in_a_crash_and_stands_in_the_middle_of_a_higher_stage() {
     let [(_, crashed), (_, restarted)] = &figures("build-etcd.md")[..2] else { unreachable!() };
     let scene = draw(Words::EN, crashed, 780, 0);
-    shows(&scene, Some(1), &[EN.inside.memory_gone, "cat"]);
-    shows(&scene, None, &["OK"]);
-    let outline = ElementKind::Inner(Inner::Outline).shared();
-    let card = scene.find(&outline).expect("the member");
-    assert!(card.style == Style::Solid && card.rect.height() < 230);
+    shows(&scene, Some(1), &["cat"]);
+    shows(&scene, None, &[EN.inside.memory_gone, "OK"]);
+    let memory = ElementKind::Inner(Inner::Memory).shared();
+    assert_eq!(scene.find(&memory).expect("the member").style, Style::Solid);
 
-    let higher = draw(Words::EN, restarted, 780, 200);
-    let moved = higher.find(&outline).expect("the member").rect;
-    assert_eq!((moved.size(), moved.top), (card.rect.size(), card.rect.top + 100));
+    let higher = draw(Words::EN, restarted, 780, 400);
+    let moved = higher.find(&memory).expect("the member").rect;
+    assert!(moved.top > 100 && (moved.center_y() - higher.height / 2).abs() < 5, "{moved:?}");
 }

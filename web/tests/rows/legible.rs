@@ -3,10 +3,7 @@
 use super::{ROOMS, Viewer, after, count, shows};
 use crate::{checks::text, support::words::EN};
 use engine::base::MachineId;
-use figures::{
-    read::staging::MemberPart,
-    scene::{Element, ElementKind, HandleId, Id, Inner, Rect, Scene, StorePart},
-};
+use figures::scene::{Element, ElementKind, HandleId, Id, Inner, Rect, Scene, StorePart};
 use model::state::lab::Lab;
 
 const REAL_KEYS: &str = "put /registry/pods/default/nginx Pending; put /config/timeout 30s; \
@@ -34,18 +31,14 @@ fn traffic_resizes_no_frame() {
     let viewers = ROOMS.map(|room| {
         [None, Some(MachineId(2))].map(|open| Viewer { room, open, ..Viewer::default() })
     });
-    // the first watcher or lease opens its card, which takes room from the cards below it
-    let makes_room = |id: &Id| {
-        use MemberPart::{Batch, Keys, Leases, Watchers};
-        matches!(id.kind, ElementKind::Inner(Inner::Zone(Watchers | Leases | Keys | Batch)))
-    };
-    let all = |lab: &Lab| {
-        let all = viewers.as_flattened().iter().flat_map(|it| frames(&it.look(lab).1));
-        Vec::from_iter(all.filter(|(id, _)| !makes_room(id)))
-    };
+    let all = |lab: &Lab| viewers.each_ref().map(|[closed, _]| frames(&closed.look(lab).1));
     let inside = |lab: &Lab| viewers.each_ref().map(|[_, opened]| frames(&opened.look(lab).1));
     let mut lab = after(5, "");
-    let mut used = after(5, "c6: watch other --endpoints=n2; lease grant 1000; run 200ms");
+    // inside a member, the first keys, the first watcher and the first lease take room
+    let mut used = after(
+        5,
+        "put a 1; put b 1; put c 1; c6: watch other --endpoints=n2; lease grant 1000; run 200ms",
+    );
     let (empty, opened) = (all(&lab), inside(&used));
 
     for line in [

@@ -82,7 +82,7 @@ impl Viewer {
     fn look_at(&self, lab: &Lab, story: Option<(&Story, usize)>) -> (Rows, Scene) {
         let is_guided = self.is_guided || story.is_some();
         let options = Options {
-            opened: self.open.map(|member| Opened { member, story, prefers_cards: false }),
+            opened: self.open.map(|member| Opened { member, story }),
             prompt: (!self.is_figure).then_some(Point { x: 0, y: 200 }),
             has_clients: self.is_figure,
 
@@ -100,13 +100,8 @@ impl Viewer {
             followed: self.followed,
             ..drawing::options(self.words)
         };
-        let Picture { rows, scene, .. } = drawing::of_lab(
-            self.words,
-            lab,
-            &drawing::figure(View::Rows, &[]),
-            self.room,
-            &options,
-        );
+        let Picture { rows, scene, .. } =
+            drawing::of_lab(lab, &drawing::figure(View::Rows, &[]), self.room, &options);
         (rows, scene)
     }
 }
@@ -308,6 +303,6 @@ fn an_entry_is_committed_even_if_its_member_forgot_that() {
     let (rows, scene) = Viewer { open: Some(MachineId(2)), ..Viewer::default() }.look(&lab);
     let log = rows.row(MachineId(2)).and_then(|row| row.log.as_ref().ok()).expect("it runs");
     assert!(log.has_forgotten_commit);
-    let texts = texts(&scene, Some(2));
-    assert!(texts.iter().any(|text| text.starts_with("committed, but")), "{texts:?}");
+    let entry = scene.find(&ElementKind::Entry { index: 9, term: 2 }.of(MachineId(2)));
+    assert_ne!(entry.expect("the put").style, Style::Dashed);
 }

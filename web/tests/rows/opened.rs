@@ -7,7 +7,7 @@ use crate::{
         legible::{faults, flaws},
         truth::lies,
     },
-    support::words::EN,
+    support::words::{EN, has_phrase},
 };
 use engine::{
     base::{MachineId, Release, Rng},
@@ -15,14 +15,12 @@ use engine::{
     sim::{Scenario, timeline::Timeline},
 };
 use figures::{
-    options::Half,
     read::{
         Rows,
-        staging::{KINDS, MemberPart, is_between_members, staging},
+        staging::{KINDS, MemberPart, Scope, scope, staging},
     },
     scene::{
-        Clock, Control, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Shape, Style,
-        Tone, Transition,
+        Clock, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
     },
 };
 use model::{
@@ -44,10 +42,10 @@ fn lab(scenario: Scenario) -> Lab {
 }
 
 fn inside(member: MachineId) -> Viewer {
-    Viewer { open: Some(member), half: None, room: ROOMS[0], ..Viewer::default() }
+    Viewer { open: Some(member), room: ROOMS[0], ..Viewer::default() }
 }
 
-/// Returns the elements in one card.
+/// Returns the elements in one part.
 fn within(scene: &Scene, member: MachineId, part: MemberPart) -> impl Iterator<Item = &Element> {
     let part = scene.find(&Inner::Zone(part).of(member)).map_or(Rect::default(), |it| it.rect);
     scene.elements.iter().filter(move |it| {
@@ -88,6 +86,8 @@ fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) ->
         let mut wrong = faults(&scene);
         // within a moment, the picture only reaches the engine's state at the last step
         if story.steps.get(done).is_none_or(|next| next.moment > step.moment)
+ // `closeups/truth.rs` checks the other scopes
+ && !matches!(scope(story, done), Scope::Segments | Scope::Lanes)
             && step.revision.is_none()
         {
             wrong.extend(lies(lab.timeline(), &rows, &scene));
@@ -167,7 +167,7 @@ fn every_step_moves_from_cause_to_effect_and_changes_the_picture() {
 }
 
 #[test]
-fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
+fn in_every_room_a_step_marks_the_part_that_it_is_about() {
     let own = after(5, "");
     let mut found = Vec::new();
     for story_id in StoryId::ALL {
@@ -177,34 +177,25 @@ fn in_every_room_the_subject_is_unfolded_and_each_part_says_what_it_holds() {
             for ((step, done), (_, scene)) in story.steps.iter().zip(1..).zip(pictures) {
                 let name = format!("{story_id:?}, {:?}, {room:?}", step.kind);
                 assert_eq!(scene.height, room.1, "{name}");
-                if is_between_members(&story, done) {
-                    assert!(
-                        count(&scene, |it| it.id.kind == ElementKind::Divider) > 0,
-                        "{name} isn't in the rows"
-                    );
-                    continue;
-                }
-                let subject = staging(step.kind).subjects[0];
-                let lit = scene.find(&Inner::Zone(subject).of(story.member)).expect(&name);
-                found.extend(
-                    (lit.style != Style::Lit || lit.rect.height() < 38)
-                        .then(|| format!("{name} is folded")),
-                );
-                // a dark memory says once that all of it is gone
-                let is_folded = |it: &&Element| it.rect.height() < 38 && it.style != Style::Clear;
-                for part in scene.elements.iter().filter(is_folded) {
-                    let ElementKind::Inner(Inner::Zone(part)) = part.id.kind else { continue };
-                    let says_it = |it: &Element| {
-                        matches!(
-                            it.id.kind,
-                            ElementKind::Request(_) | ElementKind::Inner(Inner::Summary(_))
-                        ) && it.rect.intersects(part.rect)
-                    };
-                    found.extend(
-                        (count(&scene, says_it) == 0)
-                            .then(|| format!("{name}: {part:?} looks empty")),
-                    );
-                }
+                let is_drawn = match scope(&story, done) {
+                    Scope::Between => count(&scene, |it| it.id.kind == ElementKind::Divider) > 0,
+                    Scope::Segments => {
+                        count(&scene, |it| {
+                            matches!(it.id.kind, ElementKind::Inner(Inner::Segment(_)))
+                        }) > 0
+                    }
+                    Scope::Lanes => count(&scene, |it| it.classes == "drum") > 0,
+                    Scope::Within | Scope::Either => {
+                        let subject = staging(step.kind).subjects[0];
+                        let zone = scene.find(&Inner::Zone(subject).of(story.member));
+                        // a request is a bubble, and a crash leaves nothing in memory to mark
+                        let is_lost =
+                            scene.find(&Inner::Zone(MemberPart::Batch).of(story.member)).is_none();
+                        subject == MemberPart::Requests
+                            || zone.map_or(is_lost, |it| it.style == Style::Veil)
+                    }
+                };
+                found.extend((!is_drawn).then_some(name));
             }
         }
     }
@@ -238,15 +229,17 @@ fn stories_are_true_without_a_safeguard_with_each_way_to_read_with_users_and_at_
 }
 
 #[test]
-fn members_and_entries_travel_from_the_rows_to_the_cards() {
+fn members_and_entries_travel_from_the_rows_to_the_inside() {
     let lab = after(5, "put pet cat; run 300ms");
     let (_, closed) = Viewer::default().look(&lab);
     let (_, open) = Viewer { open: Some(MachineId(3)), ..Viewer::default() }.look(&lab);
     let is_kept = |element: &&Element| {
-        matches!(element.id.kind, ElementKind::Member | ElementKind::Entry { .. })
+        element.id.kind == ElementKind::Member
+            || matches!(element.id.kind, ElementKind::Entry { .. })
+                && element.id.member == Some(MachineId(3))
     };
     let kept: Vec<&Element> = closed.elements.iter().filter(is_kept).collect();
-    assert_eq!(kept.len(), 10);
+    assert_eq!(kept.len(), 6);
     assert!(kept.iter().all(|element| open.find(&element.id).is_some()));
 }
 
@@ -256,7 +249,7 @@ fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
     let [.., (_, answered), (Kind::Batch, written)] = &steps[..] else {
         panic!("the batch is last")
     };
-    shows(written, Some(member.0), &["raft node", "treeIndex", "batchTx", "BoltDB"]);
+    shows(written, Some(member.0), &["raftLog", "treeIndex"]);
     let row = Inner::Row(2).of(member);
     let transition = Transition::at_rest(answered).towards(written, Pace::Step, Clock::default());
     let actor =
@@ -268,44 +261,28 @@ fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
 }
 
 #[test]
-fn a_watcher_from_the_past_gets_its_events_before_it_changes_its_lane() {
-    let (member, steps) = play(StoryId::Unsynced);
-    let seen = steps.iter().map(|(_, scene)| {
-        let is_cursor =
-            |element: &&Element| matches!(element.id.kind, ElementKind::Inner(Inner::Watcher(_)));
-        let cursor = scene.elements.iter().find(is_cursor).expect("a cursor");
-        let is_in = |lane: &usize| {
-            scene
-                .find(&Inner::Lane(*lane).of(member))
-                .is_some_and(|it| it.rect.intersects(cursor.rect))
-        };
-        let events =
-            count(scene, |element| matches!(element.id.kind, ElementKind::Inner(Inner::Event(_))));
-        (cursor.texts().last().expect("its state"), (0..3).find(is_in), events)
+fn a_watcher_from_the_past_gets_its_events_before_it_is_synced() {
+    let (_, steps) = play(StoryId::Unsynced);
+    let seen = steps.iter().filter_map(|(_, scene)| {
+        let is_flag = |it: &&Element| matches!(it.id.kind, ElementKind::Inner(Inner::Watcher(_)));
+        let flag = scene.elements.iter().find(is_flag)?;
+        let events = count(scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Event(..))));
+        Some((flag.texts().last().expect("its group"), events))
     });
-    let mut seen: Vec<_> = seen.collect();
+    let mut seen = Vec::from_iter(seen);
     seen.dedup();
-    let [second, fifth] = [2, 5].map(|revision| EN.inside.next(revision));
-    assert_eq!(seen, [(&*second, Some(1), 0), (&second, Some(1), 2), (&fifth, Some(0), 2)]);
+    assert_eq!(seen, [("unsynced", 0), ("unsynced", 2), ("synced", 2)]);
 }
 
 #[test]
-fn a_lease_is_tied_to_its_key_everywhere_but_only_runs_down_at_the_leader() {
+fn a_lease_only_runs_down_at_the_leader() {
     let lab = after(3, "lock job; run 200ms");
     for member in MachineId::first(3) {
         let (_, scene) = Viewer { is_guided: true, ..inside(member) }.look(&lab);
-        assert_eq!(count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Tie(_)))), 1);
-        assert_eq!(texts(&scene, member, MemberPart::Leases).contains(&"TTL 10 s"), member != N1);
+        let levels = count(&scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Level(_))));
+        assert!(!texts(&scene, member, MemberPart::Leases).is_empty());
+        assert_eq!(levels, usize::from(member == N1));
     }
-}
-
-#[test]
-fn pages_are_in_use_as_in_etcds_own_status() {
-    let lab = after(3, "put pet cat; run 200ms");
-    let server =
-        lab.timeline().world().machine(N1).and_then(|it| it.server.as_ref()).expect("it runs");
-    assert_eq!(server.store().backend().sizes(), (20 << 10, 16 << 10));
-    shows(&inside(N1).look(&lab).1, Some(1), &[&EN.inside.pages_used(4, 1)]);
 }
 
 #[test]
@@ -345,13 +322,15 @@ fn stories_use_your_key_on_a_copy_of_your_cluster() {
 #[test]
 fn each_part_changes_at_its_own_step_within_a_moment() {
     let (member, steps) = play(StoryId::Put);
-    let seen = steps.iter().map(|(kind, scene)| {
+    let is_inside = |(_, scene): &&(Kind, Scene)| {
+        scene.find(&Inner::Zone(MemberPart::Wal).of(member)).is_some()
+    };
+    let seen = steps.iter().filter(is_inside).map(|(kind, scene)| {
         let has = |part, text| texts(scene, member, part).iter().any(|it| it.contains(text));
         let marks = [
             has(MemberPart::Log, "owl"),
             has(MemberPart::Wal, "owl"),
-            has(MemberPart::Keys, "revision 2"),
-            has(MemberPart::Keys, "pet") || has(MemberPart::Keys, "1 key"),
+            has(MemberPart::Keys, "pet"),
             has(MemberPart::Batch, "owl"),
             has(MemberPart::Database, "owl"),
         ];
@@ -359,15 +338,15 @@ fn each_part_changes_at_its_own_step_within_a_moment() {
     });
     let seen: Vec<_> = seen.collect();
     let expected = [
-        (Kind::Arrives, "......"),
-        (Kind::Appended, "x....."),
-        (Kind::Ready, "xx...."),
-        (Kind::Synced, "xx...."),
-        (Kind::Committed, "xx...."),
-        (Kind::Applied, "xxx..."),
-        (Kind::Put, "xxxxx."),
-        (Kind::Answered, "xxxxx."),
-        (Kind::Batch, "xxxx.x"),
+        (Kind::Arrives, "....."),
+        (Kind::Appended, "x...."),
+        (Kind::Ready, "xx..."),
+        (Kind::Synced, "xx..."),
+        (Kind::Committed, "xx..."),
+        (Kind::Applied, "xx..."),
+        (Kind::Put, "xxxx."),
+        (Kind::Answered, "xxxx."),
+        (Kind::Batch, "xxx.x"),
     ];
     assert_eq!(seen, expected.map(|(kind, marks)| (kind, marks.to_string())));
 }
@@ -377,24 +356,13 @@ fn a_crash_empties_the_upper_half_and_the_disk_keeps_what_was_written() {
     let mut lab = lab(newest(3, 1));
     lab.run_to_end("run until leader; put a 1; put a 2; run 1s; crash n1");
     let (_, scene) = inside(N1).look(&lab);
-    for part in [
-        MemberPart::Requests,
-        MemberPart::Log,
-        MemberPart::Leases,
-        MemberPart::Watchers,
-        MemberPart::Keys,
-        MemberPart::Batch,
-    ] {
-        assert!(texts(&scene, N1, part).iter().all(|it| *it == EN.inside.memory_gone), "{part:?}");
-        let card = scene.find(&Inner::Zone(part).of(N1)).expect("it leads to its close-up");
-        let name = format!("{}: gone", Words::EN.inside.part_name(part));
-        assert!(matches!(&card.control, Control::Button(it) if it.starts_with(&name)));
+    for part in [MemberPart::Log, MemberPart::Keys, MemberPart::Batch] {
+        assert!(scene.find(&Inner::Zone(part).of(N1)).is_none(), "{part:?}");
     }
-    shows(&scene, Some(1), &[EN.inside.memory_gone]);
+    shows(&scene, None, &[EN.inside.memory_gone]);
     for part in [MemberPart::Wal, MemberPart::Database] {
         let texts = texts(&scene, N1, part);
-        let puts = texts.array_windows().filter(|[key, _]| *key == "a").map(|[_, value]| value);
-        assert!(puts.eq(["1", "2"].iter()), "{part:?}: {texts:?}");
+        assert!(["1", "2"].iter().all(|value| texts.contains(value)), "{part:?}: {texts:?}");
     }
 }
 
@@ -404,8 +372,10 @@ fn folds_count_all_the_rows_of_a_large_store() {
     lab.run_to_end("run until leader; load 2000/s put --keys=100000 --clients=50 --for=1s; run 1s");
     let (rows, scene) = inside(N1).look(&lab);
     let fold = rows.revisions.iter().max_by_key(|it| it.to - it.from).expect("a fold");
-    let (range, said) =
-        (format!("{}–{}", fold.from, fold.to), texts(&scene, N1, MemberPart::Database));
+    let (range, said) = (
+        format!("{}–{}", fold.from, fold.to),
+        Vec::from_iter(scene.elements.iter().flat_map(Element::texts)),
+    );
     let count = figures::text::measure::count(fold.to - fold.from + 1);
     assert!(
         fold.to - fold.from > 500
@@ -416,7 +386,7 @@ fn folds_count_all_the_rows_of_a_large_store() {
 
     // the check itself sees a fold that has slipped onto its neighbour, and one that has left the picture
     let from = rows.revisions.iter().find(|it| it.is_fold()).expect("a fold").from;
-    for (by, fault) in [(20, "overlaps"), (2000, "leaves")] {
+    for (by, fault) in [(40, "overlaps"), (2000, "leaves")] {
         let mut slipped = scene.clone();
         let fold = slipped.elements.iter_mut().find(|it| it.id == Inner::Rows { from }.of(N1));
         fold.expect("a fold").rect.right += by;
@@ -452,8 +422,7 @@ fn an_opened_member_is_whole_and_true_in_random_runs() {
         for n in 0..75 {
             lab.seek(head * n / 75 + rng.below(u64::from(head / 75)) as u32);
             let room = ROOMS[n as usize % ROOMS.len()];
-            let half = Some(if rng.below(2) == 0 { Half::Log } else { Half::Store });
-            let viewer = Viewer { words, room, half, ..inside(MachineId(1 + rng.below(members))) };
+            let viewer = Viewer { words, room, ..inside(MachineId(1 + rng.below(members))) };
             let (rows, scene) = viewer.look(&lab);
             let wrong = faults(&scene).into_iter().chain(lies(lab.timeline(), &rows, &scene));
             let wrong = wrong.chain(flaws(lab.timeline(), &scene));
@@ -474,24 +443,17 @@ fn an_opened_member_is_whole_and_true_in_random_runs() {
 }
 
 #[test]
-fn what_a_step_decides_is_drawn_in_its_part() {
-    for (story_id, kind, part, text) in [
-        (StoryId::Purge, Kind::SnapshotDue, MemberPart::Wal, EN.inside.due(61).as_str()),
-        (StoryId::Victim, Kind::Victim, MemberPart::Watchers, EN.inside.kept_event),
-        (StoryId::Victim, Kind::Resumes, MemberPart::Watchers, &EN.inside.reading(2)),
+fn what_a_step_decides_is_drawn() {
+    for (story_id, kind, text) in [
+        (StoryId::Purge, Kind::SnapshotDue, EN.inside.due(61).as_str()),
+        (StoryId::Purge, Kind::Released, EN.inside.released),
+        (StoryId::Purge, Kind::Purged, EN.inside.deleted),
+        (StoryId::Victim, Kind::Victim, "victim"),
     ] {
         let (member, steps) = play(story_id);
         let (_, scene) = steps.iter().find(|step| step.0 == kind).expect("the step");
-        assert!(
-            texts(scene, member, part).contains(&text),
-            "{text} in {:?}",
-            texts(scene, member, part)
-        );
+        shows(scene, Some(member.0), &[text]);
     }
-
-    let (member, steps) = play(StoryId::Transfer);
-    let (_, scene) = steps.iter().find(|step| step.0 == Kind::Needed).expect("the step");
-    shows(scene, Some(member.0), &[&EN.inside.wanted(10)]);
 }
 
 #[test]
@@ -500,43 +462,13 @@ fn a_purge_says_how_many_segments_it_deletes() {
     let step = story.steps.iter().find(|step| step.kind == Kind::Purged).expect("the step");
     assert_eq!(step.headline.to_string(), "The 2 oldest released segments are deleted.");
 
-    let (_, steps) = play(StoryId::Purge);
-    let (_, before) = steps.iter().find(|step| step.0 == Kind::Released).expect("the step");
-    let red = before
-        .elements
-        .iter()
-        .filter(|it| matches!(it.shape, Shape::File(_)) && it.captions[0].tone == Tone::Alarm);
-    assert_eq!(
-        Vec::from_iter(red.map(|it| it.captions[0].text.as_str())),
-        ["segment 0", "segment 1"]
-    );
+    let (member, steps) = play(StoryId::Purge);
+    let (_, after) = steps.iter().find(|step| step.0 == Kind::Purged).expect("the step");
+    shows(after, Some(member.0), &[&EN.inside.segments(0, 1), EN.inside.deleted]);
 }
 
 #[test]
-fn when_the_columns_shift_the_applied_mark_stays_at_its_entry() {
-    let mut lab = after(3, &"put a 1 --endpoints=n1; ".repeat(11));
-    let (member, viewer) = (N1, Viewer { is_guided: true, ..inside(N1) });
-    let (_, before) = viewer.look(&lab);
-    lab.run_to_end("request c1 put a 2 --endpoints=n1; run until entries-appended");
-    let transition =
-        Transition::at_rest(&before).towards(&viewer.look(&lab).1, Pace::Step, Clock::default());
-    let x = |kind: ElementKind, real_ms| {
-        let actor = transition
-            .actors
-            .iter()
-            .find(|it| it.element.id == kind.clone().of(member))
-            .expect("it's drawn");
-        let pose = actor.pose(Clock { real_ms, virtual_us: None });
-        pose.x + pose.width / 2.0
-    };
-    let entry = |ms| x(ElementKind::Entry { index: 19, term: 2 }, ms);
-    assert!(entry(800.0) < entry(0.0), "the columns shift");
-    let gaps = [0.0, 400.0, 800.0].map(|ms| x(ElementKind::Applied, ms) - entry(ms));
-    assert!(gaps.iter().all(|gap| (gap - gaps[0]).abs() < 2.0), "{gaps:?}");
-}
-
-#[test]
-fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
+fn a_record_that_was_written_earlier_does_not_fly_in_when_the_member_opens() {
     let (member, steps) = play(StoryId::PutAtFollower);
     let (_, scene) = steps.iter().find(|step| step.0 == Kind::Applied).expect("the step");
     let record = scene.find(&Inner::Record { index: 13, term: 2 }.of(member)).expect("a record");
@@ -547,8 +479,9 @@ fn a_record_that_was_written_earlier_does_not_fly_in_when_the_cards_open() {
 fn a_cancelled_watcher_no_longer_waits_in_its_lane() {
     let (member, steps) = play(StoryId::Cancelled);
     let (_, last) = steps.last().expect("a story has steps");
-    let texts = texts(last, member, MemberPart::Watchers);
-    assert!(texts.contains(&"ended") && !texts.iter().any(|it| it.contains("waits")), "{texts:?}");
+    assert_eq!(count(last, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Watcher(_)))), 0);
+    let mut texts = last.elements.iter().flat_map(Element::texts);
+    assert!(texts.any(|it| has_phrase(it, EN.closeup.cancelled)), "{member}");
 }
 
 #[test]

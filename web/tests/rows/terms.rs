@@ -38,7 +38,6 @@ use web::views::pictures::stage::terms_tables;
 
 fn draw(lab: &Lab, words: Words, (width, height): (i32, i32)) -> Picture {
     drawing::of_lab(
-        words,
         lab,
         &drawing::figure(View::Terms, &[]),
         (width, height),

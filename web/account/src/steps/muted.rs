@@ -35,7 +35,10 @@ impl Muted {
 
         let is_local = kind.is_recovery() || matches!(kind, StepKind::Applied { .. });
         let is_of_client = kind.command().is_some()
-            || matches!(kind, StepKind::Sent { .. } | StepKind::Answered { .. } | StepKind::Failed { .. });
+            || matches!(
+                kind,
+                StepKind::Sent { .. } | StepKind::Answered { .. } | StepKind::Failed { .. }
+            );
         let is_elsewhere = (is_local || self.peers && !is_of_client)
             && self.lone_member.is_some_and(|it| it != step.member);
         let names_peer = is_upkeep || matches!(kind, StepKind::Forwarded | StepKind::AsksReadIndex);

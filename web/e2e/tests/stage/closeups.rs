@@ -7,13 +7,17 @@ use e2e::{
     level::{PARTS, member, show, tap},
     words::{EN, fixed_part},
 };
-use model::present::pictures::closeup::offers::OfferKind;
+use model::present::pictures::offers::OfferKind;
 use serde_json::json;
 
 async fn until_text(browser: &Browser, selector: &str, text: &str) -> Answer {
     browser
         .until(&format!("document.querySelector('{selector}')?.textContent.includes('{text}')"))
         .await
+}
+
+async fn open_layer(browser: &Browser, name: &str) -> Answer {
+    tap(browser, &format!(".part-picture [aria-label^='{name}']")).await
 }
 
 fn revision(number: u32) -> String {
@@ -74,11 +78,12 @@ async fn a_click_opens_a_record_and_a_bucket() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     run(&browser, "put color blue; run 300ms").await?;
     show(&browser, "wal").await?;
+    open_layer(&browser, EN.closeup.records).await?;
     tap(&browser, &format!(".part-picture [aria-label$='{}']", EN.closeup.record(1))).await?;
     until_text(&browser, ".part-picture", "cluster_id").await?;
 
     show(&browser, "database").await?;
-    tap(&browser, &format!(".part-picture [aria-label^='{}']", EN.closeup.all_buckets)).await?;
+    open_layer(&browser, EN.closeup.buckets).await?;
     tap(&browser, ".part-picture [aria-label='lease']").await?;
     until_text(&browser, ".part-picture", "0 rows").await?;
     browser.assert_quiet().await
@@ -95,7 +100,7 @@ async fn a_leader_that_is_cut_off_asks_for_pre_votes() -> Answer {
     browser.press(&leader.to_string()).await?;
     run(&browser, "isolate leader; run 6s").await?;
     until_text(&browser, ".say h1", fixed_part(EN.closeup.asks_first)).await?;
-    until_text(&browser, ".part-picture", EN.raft.tally(1, 3).trim_end_matches('.')).await?;
+    until_text(&browser, ".part-picture", "pre-vote").await?;
     browser.assert_quiet().await
 }
 
@@ -136,10 +141,11 @@ async fn a_crash_leaves_the_close_up_open_and_a_restart_finds_a_flipped_bit() ->
     let (_site, browser) = led(3, 7).await?;
     browser.fast_forward().await?;
     show(&browser, "wal").await?;
+    open_layer(&browser, EN.closeup.records).await?;
     for (button, text) in [
-        (EN.closeup.offer(OfferKind::PowerCut), fixed_part(EN.closeup.is_down)),
-        (EN.closeup.offer(OfferKind::FlipBit), EN.closeup.flipped),
-        (EN.closeup.offer(OfferKind::Restart), "crc mismatch"),
+        (EN.play.offer(OfferKind::PowerCut), EN.closeup.safe_on_disk),
+        (EN.play.offer(OfferKind::FlipBit), EN.closeup.flipped),
+        (EN.play.offer(OfferKind::Restart), "crc mismatch"),
     ] {
         browser.point_and_click(".offers button", button).await?;
         until_text(&browser, ".part-picture", text).await?;

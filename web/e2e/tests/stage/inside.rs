@@ -43,7 +43,7 @@ async fn segments_can_be_inspected_and_power_can_fail_before_a_sync() -> Answer 
     run(&browser, "run 5s").await?;
     show(&browser, "wal").await?;
     browser
-        .until("document.querySelector('.part-picture').textContent.match(/segments 0–.*released/)?.length === 1")
+        .until("document.querySelector('.part-picture').textContent.match(/deleted.*released/)?.length === 1")
         .await?;
     browser.shots("wal-segments").await?;
     // only the newest segment has records that aren't on the disk yet

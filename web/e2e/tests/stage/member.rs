@@ -27,14 +27,14 @@ async fn steps(browser: &Browser) -> Answer<u64> {
     Ok(browser.eval("+document.querySelector('.story').dataset.steps").await?.as_u64().unwrap_or(0))
 }
 
-/// The commit index, the applied index and the revision as the cards tell them, and the same numbers of the engine.
-const NUMBERS: &str = "(() => {
-    const said = (part, name) => parseInt(document.querySelector(`[data-open] [data-part=${part}][aria-label]`).ariaLabel.split(name)[1]);
+/// The newest revision among the drawn rows, and the revision that the engine has.
+const NUMBERS: &str = r"(() => {
     const id = +document.querySelector('[data-open]').dataset.open.slice(1);
     const member = window.lab.state().members.find(it => it.id === id);
-    return { moment: window.lab.state().moment,
-        map: member.alive && document.querySelector('[data-open] [data-part][aria-label]') ? [said('log', 'committed'), said('log', 'applied'), said('key-index', 'revision')] : [],
-        engine: [member.commit, member.applied, member.revision] };
+    const things = [...document.querySelectorAll('[data-open] [data-thing]')];
+    const rows = things.flatMap(it => it.dataset.thing.match(/Row\((\d+)\)$/)?.[1] ?? []);
+    return { moment: window.lab.state().moment, engine: member.revision,
+        drawn: member.alive && rows.length ? Math.max(...rows) : null };
 })()";
 
 #[tokio::test]
@@ -51,28 +51,21 @@ async fn every_storys_map_has_the_engines_numbers() -> Answer {
             browser.until(&format!("{STEP} === {step}")).await?;
             let whole = "document.querySelector('.told h1').textContent.length > 5
                 && document.querySelector('.reasons .source').href.startsWith('https://github.com/etcd-io/')
-                && (!!document.querySelector('[data-open] [data-thing$=Divider]')
-                    || [1, 2].includes(document.querySelectorAll('[data-open] .is-lit').length))";
+                && document.querySelectorAll('[data-open] .scene text').length > 3";
             assert_eq!(browser.eval(whole).await?, true, "step {step} of {story}");
             seen.push(browser.eval(NUMBERS).await?);
             browser.eval("document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))").await?;
         }
         // within a moment, the map only reaches the engine's state at the last step
         for (at, numbers) in seen.iter().enumerate() {
-            if seen.get(at + 1).is_none_or(|next| next["moment"] != numbers["moment"]) {
-                for part in (0..3).filter(|part| !numbers["map"][part].is_null()) {
-                    assert_eq!(
-                        numbers["map"][part],
-                        numbers["engine"][part],
-                        "step {} of {story}: {numbers}",
-                        at + 1
-                    );
-                    compared += 1;
-                }
+            let is_last = seen.get(at + 1).is_none_or(|next| next["moment"] != numbers["moment"]);
+            if is_last && !numbers["drawn"].is_null() {
+                assert_eq!(numbers["drawn"], numbers["engine"], "step {} of {story}", at + 1);
+                compared += 1;
             }
         }
     }
-    assert!(compared > 200, "only {compared} numbers were compared");
+    assert!(compared > 20, "only {compared} numbers were compared");
     browser.assert_quiet().await
 }
 
@@ -92,7 +85,7 @@ async fn the_map_is_whole_on_a_laptop_and_follows_the_step_on_a_phone() -> Answe
     browser.viewport(Viewport::PHONE).await?;
     for step in [2, 7, 4] {
         go_to_step(&browser, step).await?;
-        let lit = "document.querySelector('[data-open] .is-lit').getBoundingClientRect()";
+        let lit = "document.querySelector('[data-open] .is-veil').getBoundingClientRect()";
         browser
             .until(&format!(
                 "{lit}.left >= 0 && {lit}.right <= innerWidth && {lit}.bottom <= innerHeight"

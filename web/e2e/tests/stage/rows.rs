@@ -145,9 +145,7 @@ async fn the_addresses_of_the_log_open_the_rows() -> Answer {
             .until(&format!("{READY} && !!document.querySelector('.rows-view [data-row=n2]')"))
             .await?;
     }
-    browser.eval("location.hash = '#inside=n2'").await?;
-    tap(&browser, "[data-open] [data-part=log]").await?;
-    browser.sees(".at-rows [data-row=n2]", "").await?;
+
     browser.assert_quiet().await
 }
 
@@ -184,14 +182,14 @@ async fn an_entry_in_flight_can_be_chosen_and_dropped() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_card_offers_its_stories() -> Answer {
+async fn a_close_up_offers_its_stories() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "#inside=n2").await?;
     tap(&browser, "[data-open] [data-part=leases]").await?;
     browser.sees(".close-up [aria-pressed=true]", EN.inspect.part(Part::Leases)).await?;
     browser.drawn().await?;
     browser.point_and_click(".member-menu", "").await?;
-    browser.point_and_click(".popover summary", EN.story.of_card).await?;
+    browser.point_and_click(".popover summary", EN.story.of_part).await?;
     browser.point_and_click(".popover button", EN.story.of_member(StoryId::Expiry)).await?;
-    browser.sees(".in-example [data-part=leases] .is-lit", "").await?;
+    browser.sees(".in-example [data-part=leases] .is-veil", "").await?;
     browser.assert_quiet().await
 }

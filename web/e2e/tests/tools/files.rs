@@ -131,8 +131,8 @@ async fn a_real_etcd_starts_from_an_exported_disk_and_the_page_opens_the_result(
     assert_eq!(there, here["text"], "it has what the real one wrote");
     let pane = "document.querySelector('.part-picture')";
     for (part, shown) in [
-        ("database", "textContent.includes('pages of 4 KiB')"),
-        ("wal", "querySelectorAll('[aria-label*=Record]').length > 3"),
+        ("database", "textContent.includes('meta page')"),
+        ("wal", "textContent.includes('segment 0')"),
         ("key-index", "textContent.includes('color')"),
     ] {
         show(&browser, part).await?;

@@ -26,7 +26,7 @@ async fn the_first_put_inside_a_member_needs_only_the_counted_files() -> Answer 
     let (site, browser) = led(3, 7).await?;
     type_line(&browser, "put color blue").await?;
     browser.eval("window.lab.run('run 1s'), location.hash = 'inside=n1'").await?;
-    browser.until("!!document.querySelector('[data-open] [data-thing=Outline]')").await?;
+    browser.until("!!document.querySelector('[data-open] [data-thing=Disk]')").await?;
     for url in browser.assert_only_asks(&site.url).await? {
         let path = url.split(['?', '#']).next().unwrap_or_default();
         let ends = ["/", "_bg.wasm", ".js", ".css"];

@@ -377,6 +377,8 @@ pub enum Link {
     Append,
     Send,
     Persist,
+    /// The leader's word that an entry is committed.
+    Commit,
     /// From the log to the batch and to the key index, and from the batch to the database.
     Apply,
     Index,

@@ -50,7 +50,8 @@ impl KeyBlock<'_> {
         let (theme, &KeyBlock { member, scale, marks, .. }) = (&painter.theme, self);
         // what the key index has kept before the wall is still in use
         let is_shaded = self.marks != Marks::Revisions;
-        Wall { member, compacted: self.keys.compacted, scale, is_shaded }.draw(painter, scene, frame);
+        Wall { member, compacted: self.keys.compacted, scale, is_shaded }
+            .draw(painter, scene, frame);
         for (position, history) in self.histories.iter().copied().enumerate() {
             let (key, band) = (&history.key, self.band(painter, position, frame));
             let place = Rect { right: scale.left - theme.gap, ..band };

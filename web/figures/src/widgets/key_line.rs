@@ -228,7 +228,7 @@ impl KeyLine<'_> {
     fn fold(&self, painter: &Painter, piece: Piece, fold: Fold, frame: Rect) -> Element {
         let theme = &painter.theme;
         let dots = Text::literal("…").tone(Tone::Muted);
-        let side = theme.glyph.min(frame.height()).min(frame.width());
+        let side = theme.glyph.min(frame.height()).min(frame.width() - theme.stroke);
         let cross = Text::glyph(Glyph::Cross, side, "del");
         let wordings = match fold.tombstones {
             0 => vec![dots],
@@ -291,7 +291,7 @@ impl Wall<'_> {
         }
         let past = Rect { left: scale.left, right: scale.start_of(compacted), ..frame };
         let style = if is_shaded { Style::Veil } else { Style::Clear };
-let shade = Element::new(ElementKind::Compacted.of(member), past, Shape::Box(0), style);
+        let shade = Element::new(ElementKind::Compacted.of(member), past, Shape::Box(0), style);
         scene.add(
             shade
                 .hue(Hue::Grey)

@@ -31,10 +31,7 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
             (ElementKind::Ring(Ring::Packet(id)), _) => {
                 world.packets().chain(world.held()).any(|it| it.id == *id)
             }
-            (_, Some(machine)) if element.flight().is_none() => {
-                is_true_of_log(element, machine)
-                    && machine.server.as_ref().is_none_or(|it| is_true_of_store(element, it))
-            }
+            (_, Some(machine)) if element.flight().is_none() => is_true_of_member(element, machine),
             _ => true,
         };
         lies.extend((!is_true).then(|| format!("{} is false: {element:?}", element.id)));
@@ -78,6 +75,12 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
             .then(|| format!("{:?} is false", rows.agreement)),
     );
     lies
+}
+
+/// Returns true unless the element is a part of this member's log or store, and the engine contradicts it.
+pub fn is_true_of_member(element: &Element, machine: &Machine) -> bool {
+    is_true_of_log(element, machine)
+        && machine.server.as_ref().is_none_or(|it| is_true_of_store(element, it))
 }
 
 fn was_lost(timeline: &Timeline, sender: MachineId, receiver: MachineId) -> bool {
@@ -218,10 +221,7 @@ fn is_true_inside(inner: &Inner, element: &Element, server: &EtcdServer) -> bool
             server.wal().segments().iter().any(|it| it.seq == *seq && !it.locked)
         }
         Inner::Lease(id) => server.lessor().lookup(*id).is_some(),
-        Inner::Tie(key) => {
-            let row = store.key_index(key).and_then(|index| store.row(index.modified()));
-            row.is_some_and(|row| row.kv.lease != 0)
-        }
+
         _ => true,
     }
 }

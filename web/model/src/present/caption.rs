@@ -314,7 +314,11 @@ impl Reply {
 fn written<'a>(session: &'a LessonSession, lab: &Lab, control: &Control) -> Option<&'a str> {
     let has_result = session.is_after();
     // the slider of a result also goes back to what led to the question
-    let lead_in = session.figure_of(false).captions.iter().filter(|it| has_result && it.from != CaptionStart::End);
+    let lead_in = session
+        .figure_of(false)
+        .captions
+        .iter()
+        .filter(|it| has_result && it.from != CaptionStart::End);
     let is_last = !control.is_playing && control.stop + 1 >= control.stops.len();
     let story = session.story_cursor.as_ref();
     let story_step = story.and_then(|it| it.story.steps[..it.done].last()).map(|it| it.kind.name());

@@ -30,7 +30,7 @@ const CAPACITY: Capacity = Capacity { indexes: 6, revisions: 6, fold_step: 1, ha
 /// Reads the picture with one member opened.
 pub(super) fn rows(tab: &Tab, member: MachineId) -> Rows {
     let (lab, frame) = (&tab.state.lab, frame(tab.state.lab.timeline()));
-    let opened = Some(Opened { member, story: None, prefers_cards: false });
+    let opened = Some(Opened { member, story: None });
     let options = Options { opened, ..Options::new(Words::EN.pictures(), Theme::estimated()) };
     let account =
         Account { timeline: lab.timeline(), frame: &frame, playhead: Some(lab.playhead()) };

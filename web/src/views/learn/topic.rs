@@ -148,7 +148,10 @@ pub(super) fn challenge(LearnProps { words, library, on, .. }: &LearnProps, at: 
     )
 }
 
-pub(super) fn lesson(LearnProps { words, library, on, .. }: &LearnProps, lesson: &Rc<Lesson>) -> Html {
+pub(super) fn lesson(
+    LearnProps { words, library, on, .. }: &LearnProps,
+    lesson: &Rc<Lesson>,
+) -> Html {
     let text = &words.learn;
     let step = library.step_to_read(lesson);
     let mark =

@@ -2,7 +2,7 @@
 
 use crate::browser::dom;
 use figures::read::entry::label::pet;
-use model::state::ui::level::MapPart;
+use model::state::ui::level::part_of_term;
 use web_sys::{Element, Event};
 use yew::{Callback, TargetCast};
 
@@ -60,7 +60,7 @@ fn selector(name: &str) -> Option<String> {
         name if engine::etcd::etcdctl::parse::value::node(name).is_ok() => {
             format!("[data-thing=\"{name}/Member\"]")
         }
-        name => format!("[data-part={}]", MapPart::about(name)?.name),
+        name => format!("[data-part={}]", part_of_term(name)?.name()),
     })
 }
 

@@ -46,7 +46,11 @@ pub(super) fn share(View { state, ui, mode, claim, frame, .. }: &View) -> Share 
         Level::Rows | Level::Terms | Level::Lanes => Share::Whole,
         Level::Member if matches!(claim.headline, Headline::Past { .. }) => Share::Paragraph,
         // of a member that's down, its own words say more
-        Level::Member if is_asked_for || (claim.outcome.is_some() || claim.is_trouble()) && !is_down() => Share::Whole,
+        Level::Member
+            if is_asked_for || (claim.outcome.is_some() || claim.is_trouble()) && !is_down() =>
+        {
+            Share::Whole
+        }
         // what has gone well is in the close-up's own answer, which a load would change too often
         Level::Part(_)
             if is_told

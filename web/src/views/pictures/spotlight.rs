@@ -190,13 +190,13 @@ impl<'a> Stage<'a> {
             Clause::Answer(_) | Clause::Says(_) => {
                 self.at(None, |element| matches!(element.id.kind, ElementKind::Request(_)))
             }
-            Clause::Prints { text, .. } => self.at(None, |element| is_printed(element, text)),
+            Clause::Prints { text, .. } => self.printed(text),
+            Clause::Logged(text) => self.logged(text),
             // no scene has one element for these
             Clause::NoLeader
             | Clause::Leaders(_)
             | Clause::Split(_)
             | Clause::Broken(_)
-            | Clause::Logged(_)
             | Clause::Changed(_)
             | Clause::Answered
             | Clause::Fails { .. } => Vec::new(),
@@ -252,6 +252,38 @@ impl<'a> Stage<'a> {
         }
     }
 
+    /// Returns the answer that has a client's output. Where a picture has none, what the output is about stands for it.
+    fn printed(&self, output: &str) -> Vec<&'a Element> {
+        let answers = self.at(None, |element| is_printed(element, output));
+        if !answers.is_empty() {
+            return answers;
+        }
+        let label = match output.strip_prefix("\"Version\" : ") {
+            Some(version) => &format!("v{version}"),
+            None if output == "DELETE" => "del",
+            None => output,
+        };
+        Vec::from_iter(self.labelled(None, label).pop())
+    }
+
+    /// Returns what one of etcd's messages about its log has changed.
+    fn logged(&self, message: &str) -> Vec<&'a Element> {
+        let mut segments =
+            self.at(None, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Segment(_))));
+        segments.order_by_key(|element| &element.id);
+        if message.contains("new WAL segment") {
+            Vec::from_iter(segments.pop())
+        } else if message.starts_with("purged") {
+            segments.into_iter().take(1).collect()
+        } else if message.contains("compact-index") {
+            self.at(None, |it| {
+                matches!(it.id.kind, ElementKind::Entries { .. }) && it.style == Style::Hollow
+            })
+        } else {
+            Vec::new()
+        }
+    }
+
     /// Returns a version's label. Where a picture has none, the key's newest value stands for it.
     fn version(&self, key: &str, version: i64, at: Option<MachineId>) -> Vec<&'a Element> {
         let labels = self.at(at, |it| it.hue == Hue::You && says(it, &format!("v{version}")));
@@ -269,7 +301,7 @@ impl<'a> Stage<'a> {
             Figure::Term => element.id.kind == ElementKind::Term,
             Figure::Commit | Figure::Applied | Figure::Last => {
                 matches!(element.id.kind, ElementKind::Entry { index, .. } if index == value)
-                    || is_detail(element) && says(element, &format!("entry {value}"))
+                    || matches!(element.id.kind, ElementKind::Inner(Inner::Record { index, .. }) if index == value)
             }
             Figure::Revision => {
                 element.id.kind == ElementKind::Number(Axis::Revision, value as i64)

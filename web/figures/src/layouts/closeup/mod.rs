@@ -7,7 +7,7 @@
 //! 2. Read its values in `web/figures/src/read/closeup/`, and write its picture and its one-line
 //!    answer in this folder.
 //! 3. Add its buttons to `web/model/src/present/pictures/offers.rs`, its tables to
-//!    `web/src/views/pictures/inside/`, and its tests to `web/figures/tests/closeups.rs`.
+//!    `web/src/views/pictures/inside/`, and its tests to `web/tests/closeups/`.
 
 mod builder;
 mod database;

@@ -266,16 +266,11 @@ fn lane(
 
     // the stem of the next one passes on the right or on the left
     let Some(decision) = &txn.decision else { return };
-    let frame = if out.source.is_narrow() {
-        frame
-    } else {
-        Rect {
-            left: frame
-                .left
-                .max(top.x + theme.px(COLUMN_WIDTH) + theme.padding)
-                .min(frame.center_x()),
-            ..frame
-        }
+    let beyond = top.x + theme.px(COLUMN_WIDTH) + theme.padding;
+    let frame = match out.source.is_narrow() {
+        true => frame,
+        false if beyond <= frame.center_x() => Rect { left: frame.left.max(beyond), ..frame },
+        false => Rect { right: top.x - theme.padding, ..frame },
     };
     let (is_then, block) = (failed.is_none(), frame.at_most(frame.width(), 3 * theme.line_height));
     let found = deciding

@@ -24,7 +24,8 @@ const MAX_CLIENTS: usize = 2;
 pub fn frames_above(theme: &Theme, mut line: Rect, has_client: bool) -> (Rect, Rect) {
     let side = theme.button_height + theme.margin;
     line = Rect { top: line.bottom - side - theme.gap, ..line }.take_top(side);
-    let client = line.take_left(if has_client { theme.px(NARROW_WIRE) } else { theme.gap });
+    let client =
+        line.take_left(if has_client { theme.px(NARROW_WIRE) } else { theme.margin + theme.gap });
     (client, line.take_left(side))
 }
 

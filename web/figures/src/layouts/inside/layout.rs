@@ -26,7 +26,7 @@ const TITLE_HEIGHT: Em = Em(1.7);
 const NUMBERS_HEIGHT: Em = Em(1.5);
 const REQUEST_HEIGHT: Em = Em(2.3);
 const KEY_HEIGHT: Em = Em(3.1);
-const FLAGS_HEIGHT: Em = Em(2.4);
+const FLAGS_HEIGHT: Em = Em(2.0);
 const LEASES_HEIGHT: Em = Em(2.0);
 /// The room of the arrow that applies an entry: above it, and below it.
 const ABOVE_LANE: Em = Em(1.7);
@@ -62,12 +62,11 @@ impl Parts {
                 || server.is_some_and(|it| it.watches().watchable().watchers().next().is_some()),
             has_leases: story.is_some_and(|it| it.lease.is_some())
                 || server.is_some_and(|it| !it.lessor().is_empty()),
-            keys: source
-                .figure
-                .cast
-                .keys
-                .as_ref()
-                .map_or_else(|| server.map_or(1, |it| it.store().tree().len()), Vec::len),
+            keys: match (&source.figure.cast.keys, story) {
+                (Some(listed), _) => listed.len(),
+                (None, Some(story)) => story.keys.len(),
+                (None, None) => server.map_or(1, |it| it.store().tree().len()),
+            },
             ..Parts::new(source.omitted, source.frame.members.len())
         }
     }

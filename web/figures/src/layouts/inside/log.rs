@@ -81,7 +81,8 @@ impl Drawing<'_> {
                 None => {
                     let id = self.id(Inner::Records { from: from as Index });
                     let dots = theme.fit([Text::literal("…").tone(Tone::Muted)], rect.width());
-                    let fold = theme.tile(id, &[dots], Style::Clear, rect);
+                    let class = if from as Index > wal.synced { "unsaved" } else { "" };
+                    let fold = theme.tile(id, &[dots], Style::Clear, rect).classes(class);
                     scene.add(fold.takes(Axis::Index, from..=piece.to, Exit::Folded));
                 }
             }
@@ -114,7 +115,9 @@ impl Drawing<'_> {
         let entry = &Entry { is_followed, ..entry.clone() };
         let tile = EntryTile::new(entry, safety, Faces::Keys.of(self.rows, entry));
         let tile = tile.element(&self.painter, self.id(Inner::Record { index, term }), rect);
-        let source = Origin::Copy(ElementKind::Entry { index, term }.of(member));
+        // one that is on the disk already was written before this picture
+        let entry = ElementKind::Entry { index, term }.of(member);
+        let source = if is_synced { Origin::InPlace } else { Origin::Copy(entry) };
         scene.add(
             tile.origin(source).control(Control::Pointer).beat(Beat::Replace).changes(Beat::Commit),
         );

@@ -131,15 +131,24 @@ impl Drawing<'_> {
         self.askers(scene);
 
         // the arrows have fixed places, and all words take the room that is left
+        let legs = self.legs(scene);
         let mut space = FreeSpace::new(Rect::from_size(scene.width, scene.height));
-        let is_vacant = |it: &Element| matches!(it.id.kind, ElementKind::Inner(Inner::Vacant(_)));
-        for element in scene.elements.iter().filter(|it| !it.captions.is_empty() || it.takes.is_some() || is_vacant(it)) {
+        let is_place = |it: &Element| {
+            matches!(
+                it.id.kind,
+                ElementKind::Inner(Inner::Vacant(_) | Inner::Row(_) | Inner::Track(_))
+            )
+        };
+        for element in scene
+            .elements
+            .iter()
+            .filter(|it| !it.captions.is_empty() || it.takes.is_some() || is_place(it))
+        {
             space.reserve(element.rect);
         }
-        let legs = self.legs(scene);
         way::reserve(&self.theme, &legs, &mut space);
-        self.names(scene, &mut space);
         self.watchers(scene, &mut space);
+        self.names(scene, &mut space);
         self.way(scene, &mut space, legs);
         self.notes(scene, &mut space);
         self.messages(scene);

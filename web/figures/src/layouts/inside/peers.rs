@@ -15,6 +15,7 @@ use crate::{
 };
 use engine::base::{MachineId, stable_sort::Order};
 
+const MIN_REQUEST_WIDTH: Em = Em(7.0);
 const FIRST_PEER: Em = Em(2.6);
 const OTHER_PEER: Em = Em(2.1);
 /// The words on the way to the leader need this much room.
@@ -111,7 +112,8 @@ impl Drawing<'_> {
             0
         });
         if layout.parts.has(MemberPart::Log) {
-            line.right = self.entry_x() - theme.chip_height;
+            line.right =
+                (self.entry_x() - theme.chip_height).max(line.left + theme.px(MIN_REQUEST_WIDTH));
         }
 
         if self.hints.has_clients {
@@ -131,7 +133,8 @@ impl Drawing<'_> {
         if let Some(request) =
             request.filter(|_| self.shows(MemberPart::Requests) && self.shows(MemberPart::Log))
         {
-            scene.add(self.painter.request(request, self.rows.script.as_ref(), line));
+            let bubble = self.painter.request(request, self.rows.script.as_ref(), line);
+            scene.elements.extend(Some(bubble).filter(|it| !it.captions.is_empty()));
         }
     }
 

@@ -82,6 +82,7 @@ impl Drawing<'_> {
         }
         if let Some(entry) = self.subject_entry() {
             legs.extend(self.append(scene, entry));
+            legs.extend(self.commit(scene, entry));
             legs.extend(self.apply(scene, entry));
         }
         legs.extend(self.flush(scene));
@@ -231,6 +232,30 @@ impl Drawing<'_> {
             );
         }
         legs
+    }
+
+    /// Returns the way on which a follower learns of the commit. It ends where the entry sets out for the store.
+    fn commit(&self, scene: &Scene, &Entry { index, term, .. }: &Entry) -> Option<Leg> {
+        let (theme, layout, log) = (&self.theme, self.layout, self.row.log.as_ref().ok()?);
+        let (leader, tile) = (
+            self.leader().and(self.first_peer(scene))?,
+            self.place_of(scene, ElementKind::Entry { index, term })?,
+        );
+        let has_room =
+            !layout.is_narrow && layout.parts.has(MemberPart::Batch) && index == log.last;
+        let (from, x) = (leader.center_x() + theme.padding, tile.right + theme.margin);
+        let y = layout.memory.top + theme.padding;
+        let corners = [(from, leader.bottom), (from, y), (x, y), (x, tile.center_y() - theme.gap)];
+        let corners = corners.map(|(x, y)| Point { x, y }).into();
+        let heights = [
+            layout.request.center_y(),
+            layout.request.bottom + theme.margin,
+            layout.log_title.center_y(),
+        ];
+        (has_room && log.applied >= Some(index)).then(|| {
+            Leg::new(Link::Commit, corners, self.painter.words.inside.commits, Beat::Commit)
+                .beside(heights)
+        })
     }
 
     /// Returns an entry's way to the batch, and its fork to the key index.

@@ -126,7 +126,7 @@ impl Drawing<'_> {
     }
 
     /// Returns what the store leaves of a card.
-    fn end_of_card(&self, notes: &Notes, frames: &RowFrames) -> Rect {
+    fn end_of_part(&self, notes: &Notes, frames: &RowFrames) -> Rect {
         let own =
             notes.scene.elements.iter().filter(|it| {
                 it.id.kind.layer() > Layer::Ground && it.rect.intersects(frames.entries)
@@ -147,7 +147,7 @@ impl Drawing<'_> {
     fn place(&self, notes: &mut Notes, frames: &RowFrames, note: Element) -> Option<Rect> {
         let [on_card, below] = self.lines(frames, note.rect.height());
         let places =
-            self.places(notes, &[on_card, below, self.end_of_card(notes, frames)], note.rect);
+            self.places(notes, &[on_card, below, self.end_of_part(notes, frames)], note.rect);
         notes.space.place(notes.scene, note, places)
     }
 
@@ -295,7 +295,7 @@ impl Drawing<'_> {
             Rect { left: below.left + indent, ..below },
             // in a tear, a button may take the end of the line
             Rect { right: self.sizes.log.right.min(below.right), ..below },
-            self.end_of_card(notes, frames).with_height(height),
+            self.end_of_part(notes, frames).with_height(height),
             on_card.with_height(height.min(on_card.height())),
             self.corner(),
         ];

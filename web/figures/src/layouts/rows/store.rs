@@ -143,7 +143,8 @@ impl Drawing<'_> {
         }
         if !rows.omitted.revisions {
             let frame = card.with_height(card.height() - theme.gap);
-            Wall { member, compacted: store.compacted, scale, is_shaded: true }.draw(painter, scene, frame);
+            Wall { member, compacted: store.compacted, scale, is_shaded: true }
+                .draw(painter, scene, frame);
         }
 
         for (position, history) in lines.of(row).into_iter().enumerate() {

@@ -104,11 +104,6 @@ impl Lane {
         })
     }
 
-    /// Returns the revision before which its flag stands.
-    pub fn waits_at(&self) -> i64 {
-        self.held.as_ref().map_or(self.cursor.next, |(revision, _)| *revision)
-    }
-
     pub fn changes(&self) -> impl Iterator<Item = &Change> {
         self.held.iter().chain(&self.buffered).chain(&self.sent).chain(&self.received)
     }

@@ -382,5 +382,6 @@ words! {
         both_branches: "Both branches";
         older_txn: "An older one";
         newest_txn: "The newest";
+        not_rewritten: "never pointed at the copies";
     }
 }

@@ -130,5 +130,6 @@ words! {
         fetches: ["read that row", "read"];
         reads_back: ["read back from the WAL", "read back"];
         rebuilds: ["rebuilt from the rows", "rebuilt"];
+        commits: ["committed", "commit"];
     }
 }

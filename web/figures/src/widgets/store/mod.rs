@@ -153,9 +153,13 @@ impl<'a> Store<'a, '_> {
         let reason = match &view.keys {
             Ok(keys) if view.medium != Medium::Unloaded => {
                 self.axis(painter, scene, &frames, keys);
-                let wall =
-                    Wall { member: view.member, compacted: keys.compacted, scale: frames.scale, is_shaded: true };
-let past = wall.draw(painter, scene, frames.body);
+                let wall = Wall {
+                    member: view.member,
+                    compacted: keys.compacted,
+                    scale: frames.scale,
+                    is_shaded: true,
+                };
+                let past = wall.draw(painter, scene, frames.body);
                 for (position, history) in keys.histories.iter().enumerate() {
                     self.key(painter, scene, &frames, position, history);
                 }

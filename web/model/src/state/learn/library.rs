@@ -12,7 +12,15 @@ use engine::lab::lesson::{
 use std::rc::Rc;
 
 /// The lessons of the route “Inside a member”, in its order.
-const ROUTE: [&str; 7] = ["12-a-put", "13-a-get", "18-generations", "20-the-batch", "25-segments", "26-unsynced", "19-one-ready"];
+const ROUTE: [&str; 7] = [
+    "12-a-put",
+    "13-a-get",
+    "18-generations",
+    "20-the-batch",
+    "25-segments",
+    "26-unsynced",
+    "19-one-ready",
+];
 
 /// Everything that the page knows about the course.
 #[derive(Clone, Default, PartialEq)]

@@ -196,7 +196,8 @@ impl State {
                 && session.views()[0].level.is_overview(),
             members: session.shows(View::Store),
             lone_member: if is_alone { session.sight().member } else { None },
-            peers: is_inside && without.contains(&PicturePart::Log) || part.is_some_and(|it| it != Part::Raft),
+            peers: is_inside && without.contains(&PicturePart::Log)
+                || part.is_some_and(|it| it != Part::Raft),
         }
     }
 

@@ -47,7 +47,11 @@ impl LearnPage {
 
     /// A name that isn't known leads to the list of topics.
     pub fn named(name: &str) -> LearnPage {
-        let mut all = TopicId::ALL.map(LearnPage::Topic).into_iter().chain([LearnPage::Inside]).chain(LearnPage::OTHERS);
+        let mut all = TopicId::ALL
+            .map(LearnPage::Topic)
+            .into_iter()
+            .chain([LearnPage::Inside])
+            .chain(LearnPage::OTHERS);
         all.find(|page| page.name() == name).unwrap_or_default()
     }
 }

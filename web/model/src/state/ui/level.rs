@@ -72,55 +72,27 @@ impl Tool {
     pub const FOR_LEARNERS: usize = 2;
 }
 
-/// A part of a member's map.
-pub struct MapPart {
-    /// What a click on it opens.
-    pub level: Level,
-    pub name: &'static str,
-    /// The terms of the glossary that it shows.
-    terms: &'static str,
-}
-
-impl MapPart {
-    pub const ALL: [MapPart; 7] = [
-        MapPart::close_up(
-            Part::Raft,
-            "term vote match-index next-index probe replicate inflight read-index joint-consensus conf-change",
-        ),
-        MapPart {
-            level: Level::Rows,
-            name: "log",
-            terms: "log entry index commit apply conflict no-op append",
-        },
-        MapPart::close_up(Part::Wal, "wal segment record crc fsync torn-write hard-state data-dir"),
-        MapPart::close_up(
-            Part::Database,
-            "boltdb page meta-page b-plus-tree bucket freelist copy-on-write batch read-buffer consistent-index defrag quota",
-        ),
-        MapPart::close_up(
-            Part::KeyIndex,
-            "mvcc revision sub-revision create-revision mod-revision version tree-index generation tombstone compaction \
-             auto-compaction",
-        ),
-        MapPart::close_up(
-            Part::Watchers,
-            "watch watcher synced unsynced victim event progress-notify watch-stream",
-        ),
-        MapPart::close_up(Part::Leases, "lease ttl keepalive lessor lease-checkpoint"),
-    ];
-
-    const fn close_up(part: Part, terms: &'static str) -> MapPart {
-        MapPart { level: Level::Part(part), name: part.name(), terms }
-    }
-
-    /// Returns the part that shows this term of the glossary.
-    pub fn about(term: &str) -> Option<MapPart> {
-        MapPart::ALL.into_iter().find(|part| part.terms.split(' ').any(|one| one == term))
-    }
-
-    pub fn opening(level: Level) -> Option<MapPart> {
-        MapPart::ALL.into_iter().find(|part| part.level == level)
-    }
+/// Returns the part of a member that shows a term of the glossary.
+pub fn part_of_term(term: &str) -> Option<Part> {
+    let terms = |part: &Part| match part {
+        Part::Raft => {
+            "term vote match-index next-index probe replicate inflight read-index joint-consensus conf-change \
+            log entry index commit apply conflict no-op append"
+        }
+        Part::Wal => "wal segment record crc fsync torn-write hard-state data-dir",
+        Part::Database => {
+            "boltdb page meta-page b-plus-tree bucket freelist copy-on-write batch read-buffer \
+            consistent-index defrag quota"
+        }
+        Part::KeyIndex => {
+            "mvcc revision sub-revision create-revision mod-revision version tree-index generation \
+            tombstone compaction auto-compaction"
+        }
+        Part::Watchers => "watch watcher synced unsynced victim event progress-notify watch-stream",
+        Part::Leases => "lease ttl keepalive lessor lease-checkpoint",
+        Part::Txn => "",
+    };
+    Part::ALL.iter().copied().find(|part| terms(part).split_whitespace().any(|it| it == term))
 }
 
 impl From<View> for Level {

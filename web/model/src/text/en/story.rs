@@ -15,7 +15,7 @@ words! {
         no_disk: "Its disk has no log, so it has nothing to restart from.";
         removed: "It was removed from the cluster, so it can’t join again.";
         decided(member: MachineId, decision: &str): "{member}: {decision}";
-        of_card: "See it in an example";
+        of_part: "See it in an example";
         of_member(StoryId): {
             Put => "A put at the leader",
             PutAtFollower => "A put through a follower",

@@ -72,7 +72,9 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
         Level::Rows => rows(omitted),
         Level::Terms => TERMS_AXIS_HEIGHT + TERMS_ROW_HEIGHT * drawn(omitted) as i32,
         Level::Member => inside::height(theme, omitted, drawn(omitted), width),
-        Level::Part(Part::Raft) => rows(omitted).max(closeup::height(theme, width)) + heading(omitted),
+        Level::Part(Part::Raft) => {
+            rows(omitted).max(closeup::height(theme, width)) + heading(omitted)
+        }
         Level::Part(Part::Leases) => most,
         Level::Part(_) => closeup::height(theme, width) + heading(omitted),
         Level::Cluster | Level::Lanes | Level::Programs | Level::Tool(_) => most,

@@ -3,7 +3,7 @@
 mod database;
 mod key_index;
 mod leases;
-mod raft;
+pub mod raft;
 mod txn;
 pub mod view;
 mod wal;

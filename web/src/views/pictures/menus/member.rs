@@ -59,7 +59,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
     ];
     if let Some(part) = state.ui.level.part() {
         groups.insert(0, Group::folded(words.play.other_member, members(frame, member.id, on)));
-        groups.push(Group::folded(words.story.of_card, stories(words, part, on)));
+        groups.push(Group::folded(words.story.of_part, stories(words, part, on)));
     }
     let anchor =
         format!(".middle :is(.member-menu, [data-thing='{}'])", ElementKind::Member.of(member.id));

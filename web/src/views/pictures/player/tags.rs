@@ -10,10 +10,7 @@ use figures::scene::{
     Anchor, Caption, Clock, Control, Element, ElementKind, Font, Glyph, Id, Inner, Layer, Pose,
     Scene, Shape, Style, Transition,
 };
-use model::{
-    stable_sort::Order,
-    state::ui::level::{Level, MapPart},
-};
+use model::{stable_sort::Order, state::ui::level::Level};
 use yew::{prelude::*, virtual_dom::VTag};
 
 const MIN_HIT_RADIUS: f64 = 12.0;
@@ -248,7 +245,7 @@ fn resting(element: &Element) -> Html {
 /// Returns the name by which a lesson's term finds a part of a member.
 fn part(kind: &ElementKind) -> Option<&'static str> {
     let ElementKind::Inner(Inner::Zone(part)) = kind else { return None };
-    MapPart::opening(Level::of_part(*part)).map(|part| part.name)
+    Level::of_part(*part).part().map(|part| part.name())
 }
 
 /// Returns a button's name. It contains the visible text, because that's what someone with voice control says.

@@ -88,23 +88,12 @@ pub(super) fn draw(source: &PartSource, db: &Database, disks: &mut Disks) -> Clo
     if !source.is_narrow() {
         wal(&mut out, write, beside, lowest);
         let name = Text::note(source.words.inside.part_name(MemberPart::Database)).bold();
-        let place =
-            metas.shrink_x(theme.gap).align(theme.width(&name), theme.line_height, Anchor::Start);
-        let label = theme.label(
-            out.id(Layer::Elements, "title"),
-            &name,
-            top.with_x_of(place),
-            Anchor::Start,
-        );
-        if out
-            .result
-            .scene
-            .elements
-            .iter()
-            .all(|it| it.captions.is_empty() || !it.rect.intersects(label.rect))
-        {
-            out.add(label);
-        }
+        let label = theme.label(out.id(Layer::Elements, "title"), &name, top, Anchor::Start);
+        // it keeps clear of the words above the newer meta page
+        let is_left = sides[0].state == TreeState::Current;
+        let end = if is_left { Anchor::End } else { Anchor::Start };
+        let rect = top.shrink_x(theme.gap).align(label.rect.width(), label.rect.height(), end);
+        out.add(Element { rect, ..label });
     }
     super::links(&mut out, CloseUpLayer::Tree);
     out.result
@@ -201,6 +190,14 @@ impl Trees<'_> {
                 || side.meta.as_ref().is_some_and(|it| it.state == MetaState::Writing);
 
             let mut parent = is_linked.then_some(meta);
+            if side.state == TreeState::Orphaned {
+                let line = meta.below(out.theme.chip_height).shrink_x(-out.theme.tile_height);
+                let words = [Text::words(out.words.closeup.not_rewritten).tone(Tone::Alarm)];
+                out.add(
+                    out.label("not rewritten", words, line.clamp_x(metas), Anchor::Middle)
+                        .beat(Beat::Notify),
+                );
+            }
             if let Some(page) = tree.root {
                 let root = self.page_frame(out, at, roots);
                 let name = [Text::words(out.words.closeup.root).bold()];
@@ -251,7 +248,8 @@ impl Trees<'_> {
         let (style, class) = match state {
             TreeState::Current | TreeState::Saved => (Style::Card, ""),
             TreeState::Unsaved => (Style::Card, "unsaved"),
-            TreeState::Old | TreeState::Orphaned => (Style::Idle, "faded"),
+            TreeState::Old => (Style::Idle, "faded"),
+            TreeState::Orphaned => (Style::Hollow, "faded"),
         };
         let tile = out.tile(format!("page {page}"), lines, style, frame).classes(class);
         tile.aliases([format!("page {page}")]).beat(Beat::Store).changes(Beat::Notify)
@@ -289,7 +287,9 @@ impl Trees<'_> {
         let (text, frame) = (&out.words.closeup, self.leaf_frame(out, position));
         let side = usize::from(!sides[0]);
         let state = if sides == [true; 2] { TreeState::Current } else { self.sides[side].state };
-        let labels = leaf.rows.iter().flatten().flat_map(|(_, label)| label.aliases());
+        let labels = leaf.rows.iter().flatten().flat_map(|(revision, label)| {
+            label.aliases().into_iter().chain([format!("{revision}.0")])
+        });
         let page = self.page(out, leaf.page, &[contents(out, leaf, frame)], state, frame);
         let to = Choice {
             at: Some(leaf.page as i64),

@@ -38,6 +38,8 @@ const COLUMN_WIDTH: Em = Em(3.7);
 const LONG_COLUMN_WIDTH: Em = Em(4.8);
 const MAX_COLUMN_WIDTH: Em = Em(5.6);
 const ROW_HEIGHT: Em = Em(3.8);
+/// A kept change, and a fold on each side of it.
+const COMPACTED_COLUMNS: usize = 3;
 const KEYS: usize = 2;
 /// A range has a line for each of so many of its keys.
 const RANGE_KEYS: usize = 3;
@@ -79,7 +81,13 @@ pub(super) fn draw(
     axis.take_right(theme.margin);
     let room =
         (axis.width() / theme.px(if is_long { LONG_COLUMN_WIDTH } else { COLUMN_WIDTH })) as usize;
-    let wanted = Vec::from_iter(read.found.map(|it| it.modified.main).into_iter().chain([read.at]));
+    // before the wall, only the change that the key has kept needs a column
+    let compacted = read.store.compact_revision();
+    let readable = (read.store.revision() - compacted + 1) as usize;
+    let room = if compacted > 0 { room.min(readable + COMPACTED_COLUMNS) } else { room };
+    let kept = read.changes.first().map(|(it, _)| it.main).filter(|it| *it < compacted);
+    let found_at = read.found.map(|it| it.modified.main);
+    let wanted = Vec::from_iter(found_at.into_iter().chain([read.at]).chain(kept));
     let rows = source.rows(room, (std::slice::from_ref(&read.key), &wanted), disks);
     let names = rows.short_names();
     let mut out = CloseUpBuilder::new(source, &names, height);

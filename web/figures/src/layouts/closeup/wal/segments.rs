@@ -13,11 +13,12 @@ use crate::{
     read::{
         Rows,
         closeup::{segments::WalFile, wal_index::WalIndex},
+        entry::label::Label,
         inside::wal::Wal,
     },
     scene::{
-        Anchor, Beat, Element, Em, Hue, Inner, Layer, Point, Rect, Scene, Shape, Style, Text, Tone,
-        columns::Column,
+        Anchor, Beat, Element, Em, Hue, Inner, Layer, Point, Rect, Scene, Shape, Style, Text,
+        Theme, Tone, columns::Column,
     },
     text::size,
     widgets::{EntryTile, Face, File, FileState, Floors, FreeSpace},
@@ -35,6 +36,9 @@ const NARROW_ROW_HEIGHT: Em = Em(9.6);
 const FILE_HEIGHT: Em = Em(6.4);
 const NARROW_FILE_HEIGHT: Em = Em(5.6);
 const PITCH: Em = Em(3.0);
+/// Entries with words get up to this much more.
+const MAX_STRETCH: Em = Em(3.4);
+const NEARLY_FULL: u64 = 80;
 const MIN_COLUMNS: usize = 3;
 const MAX_COLUMNS: usize = 6;
 /// A phone has two rows of two files.
@@ -59,8 +63,35 @@ struct Grid {
     /// How many files stand in a row, and how many rows there are.
     across: usize,
     rows: usize,
-    file_width: i32,
-    columns: usize,
+    /// The columns of each place.
+    columns: Vec<usize>,
+    /// What each column gets beyond a tile's side.
+    stretch: i32,
+}
+
+fn file_width(theme: &Theme, columns: usize) -> i32 {
+    theme.px(PITCH) * columns as i32 + 2 * theme.gap
+}
+
+/// Returns how much wider each column can be, if the fullest row is to fit.
+fn stretch(theme: &Theme, columns: &[usize], across: usize, width: i32) -> i32 {
+    let of_row = |row: &[usize]| {
+        let used: i32 = row.iter().map(|it| file_width(theme, *it) + theme.padding).sum();
+        (width - used) / row.iter().sum::<usize>() as i32
+    };
+    columns.chunks(across).map(of_row).fold(theme.px(MAX_STRETCH), i32::min).max(0)
+}
+
+/// Gives each place of a row the columns that it wants, and takes from the widest and oldest until all fit.
+fn share(theme: &Theme, mut columns: Vec<usize>, width: i32) -> Vec<usize> {
+    let pitch = |columns: &usize| file_width(theme, *columns) + theme.padding;
+    while columns.iter().map(pitch).sum::<i32>() > width {
+        let Some(widest) = columns.iter_mut().rev().filter(|it| **it > MIN_COLUMNS).max() else {
+            break;
+        };
+        *widest -= 1;
+    }
+    columns
 }
 
 impl Grid {
@@ -68,14 +99,11 @@ impl Grid {
         let (theme, is_narrow) = (&out.theme, out.source.is_narrow());
         let mut row = self.band.row(slot / self.across, self.rows).shrink_x(theme.margin);
         row.take_top(theme.chip_pitch() + if is_narrow { 0 } else { theme.padding });
-        row.take_left((slot % self.across) as i32 * (self.file_width + theme.padding));
+        let before = &self.columns[slot - slot % self.across..slot];
+        let width = |columns: usize| file_width(theme, columns) + self.stretch * columns as i32;
+        row.take_left(before.iter().map(|it| width(*it) + theme.padding).sum());
         let height = theme.px(if is_narrow { NARROW_FILE_HEIGHT } else { FILE_HEIGHT });
-        row.take_top(height).take_left(self.file_width)
-    }
-
-    /// Returns a column of a file.
-    fn column(&self, out: &CloseUpBuilder, file: Rect, at: usize) -> Rect {
-        file.shrink_x(out.theme.gap).column(at, self.columns)
+        row.take_top(height).take_left(width(self.columns[slot]))
     }
 }
 
@@ -86,9 +114,8 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
     let source = &source.sized(height);
     let (theme, snapshot) = (source.theme, rows.inside.as_ref().and_then(|it| it.snapshot));
 
-    let file_width = |columns: usize| theme.px(PITCH) * columns as i32 + 2 * theme.gap;
     let width = source.size.0 - 2 * theme.margin + theme.padding;
-    let across = (width / (file_width(MIN_COLUMNS) + theme.padding)).max(2) as usize;
+    let across = (width / (file_width(&theme, MIN_COLUMNS) + theme.padding)).max(2) as usize;
     let (row_count, ghosts) =
         (if is_narrow { NARROW_ROWS } else { 1 }, usize::from(wal.segments[0].seq > 0));
     let names = source.timeline.world().names();
@@ -101,19 +128,30 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
     );
     let ghosts = ghosts.min(across * row_count - files.len().min(across * row_count));
 
-    // a few files may be wider, but they leave room for the next
-    let share = width / (files.len() + ghosts + 1).clamp(2, across) as i32 - theme.padding;
-    let needed =
-        files.iter().map(|file| file.columns(snapshot, MAX_COLUMNS).len()).max().unwrap_or(0);
-    let columns = needed.min(((share - 2 * theme.gap) / theme.px(PITCH)) as usize).max(MIN_COLUMNS);
+    let needed = Vec::from_iter(files.iter().map(|file| file.columns(snapshot, MAX_COLUMNS).len()));
+    // the newest file will be as full as the others
+    let full = needed.iter().copied().max().unwrap_or(0);
+    let wanted = needed[..files.len() - 1].iter().chain([&full]).map(|it| MIN_COLUMNS.max(*it));
+    let wanted = Vec::from_iter(std::iter::repeat_n(MIN_COLUMNS, ghosts).chain(wanted));
+    let columns =
+        Vec::from_iter(wanted.chunks(across).flat_map(|row| share(&theme, row.into(), width)));
     let labels = files.iter().flat_map(|file| file.entries().map(|(entry, _)| &entry.label));
+    let is_wordy = |label: &Label| {
+        !label.purpose.is_internal() && label.value.as_ref().and_then(|it| Text::face(it)).is_none()
+    };
+    let labels = Vec::from_iter(labels);
+    let stretch = if labels.iter().copied().any(is_wordy) {
+        stretch(&theme, &columns, across, width)
+    } else {
+        0
+    };
     let short_names = rows.short_names_with(labels, []);
     let mut out = CloseUpBuilder::new(source, &short_names, height);
     out.stage = out.stage.at_most(out.stage.width(), theme.px(height));
 
     let mut band = out.stage;
     let title = band.take_top(theme.px(TITLE_HEIGHT));
-    let grid = Grid { band, across, rows: row_count, file_width: file_width(columns), columns };
+    let grid = Grid { band, across, rows: row_count, columns, stretch };
     Floors { memory: None, disk: band, is_running: true, corner: Anchor::End }
         .draw(&out.painter, &mut out.result.scene);
     if ghosts > 0 {
@@ -122,12 +160,13 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
     }
     let mut placed = Vec::new();
     for (at, file) in files.iter().enumerate() {
-        let (frame, own) = (grid.file(&out, ghosts + at), file.columns(snapshot, columns));
+        let (frame, columns) = (grid.file(&out, ghosts + at), grid.columns[ghosts + at]);
+        let own = file.columns(snapshot, columns);
         let is_newest = at + 1 == files.len();
         let percent = is_newest.then(|| percent_full(rows, wal));
         sheet(&mut out, file, percent, frame);
         for (position, column) in own.iter().enumerate() {
-            let cell = grid.column(&out, frame, position);
+            let cell = frame.shrink_x(theme.gap).column(position, columns);
             entry(&mut out, rows, file, column, cell);
             placed.push((*column, cell));
         }
@@ -217,7 +256,8 @@ fn sheet(out: &mut CloseUpBuilder, file: &WalFile, percent: Option<u64>, frame: 
     );
     let rest = Rect { left: title.rect.right + theme.gap, right: frame.right, ..title.rect };
     out.add(title.beat(Beat::Request));
-    if let Some(percent) = percent {
+    // a lesson only needs the number when the cut is near
+    if let Some(percent) = percent.filter(|it| out.source.has_links() || *it >= NEARLY_FULL) {
         let wordings = [
             Text::note(text.filled(percent)),
             Text::literal(format!("{percent}%")).tone(Tone::Muted),
@@ -240,9 +280,9 @@ fn sheet(out: &mut CloseUpBuilder, file: &WalFile, percent: Option<u64>, frame: 
 
 /// Draws an entry with its index, or a fold with its range.
 fn entry(out: &mut CloseUpBuilder, rows: &Rows, file: &WalFile, column: &Column, mut cell: Rect) {
-    let (theme, side) = (out.theme, cell.width() - out.theme.gap);
+    let (theme, side) = (out.theme, out.theme.px(PITCH) - out.theme.gap);
     cell.take_bottom(theme.padding);
-    let frame = Rect::square(cell.take_bottom(side).center(), side);
+    let frame = cell.take_bottom(side).at_most(cell.width() - theme.gap, side);
     let line = cell.take_bottom(theme.chip_height);
     let found = file.entry(column);
     let tone = if found.is_some_and(|(it, _)| it.is_followed) { Tone::Hue } else { Tone::Muted };
@@ -261,8 +301,8 @@ fn entry(out: &mut CloseUpBuilder, rows: &Rows, file: &WalFile, column: &Column,
     let member = out.source.machine.id;
     out.add(match found {
         Some((entry, safety)) => {
-            let tile =
-                EntryTile { entry, safety: *safety, face: Face::Value, is_down: file.is_released };
+            let face = if frame.width() > side * 3 / 2 { Face::KeyAndValue } else { Face::Value };
+            let tile = EntryTile { entry, safety: *safety, face, is_down: file.is_released };
             let id = Inner::Record { index: entry.index, term: entry.term }.of(member);
             tile.element(&out.painter, id, frame).beat(Beat::Append).changes(Beat::Notify)
         }

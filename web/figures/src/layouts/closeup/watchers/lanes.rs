@@ -81,7 +81,7 @@ pub(super) fn draw(source: &PartSource, disks: &mut Disks) -> (Rows, CloseUp) {
     axis.take_left((theme.type_size * if is_long { 6 } else { 3 }).min(axis.width() / 4));
     // a phone has the keys above the buffer too
     axis.right = if source.is_narrow() { frames.keys.right - theme.margin } else { axis.right };
-    let wanted = lanes.iter().flat_map(|lane| [lane.waits_at(), lane.waits_at() - 1]);
+    let wanted = lanes.iter().flat_map(|lane| [lane.cursor.next, lane.cursor.next - 1]);
     let rows = source.rows(
         (axis.width() / theme.px(COLUMN_WIDTH)) as usize,
         (&keys, &Vec::from_iter(wanted)),
@@ -131,7 +131,8 @@ pub(super) fn draw(source: &PartSource, disks: &mut Disks) -> (Rows, CloseUp) {
 impl Frames {
     fn new(out: &CloseUpBuilder, keys: usize) -> Frames {
         let (theme, is_narrow, mut member) = (&out.theme, out.source.is_narrow(), out.stage);
-        let received = member.take_right(if is_narrow { 0 } else { theme.px(RECEIVED_WIDTH) });
+        let received =
+            member.take_right(if is_narrow { theme.gap } else { theme.px(RECEIVED_WIDTH) });
         let figure = member.take_right(theme.px(FIGURE) + theme.gap);
         let wire = member.take_right(theme.px(if is_narrow { FACE } else { WIRE_WIDTH }));
 
@@ -227,18 +228,19 @@ fn flag(
             .with_glyph_size(theme.line_height + theme.stroke)
     });
     let state = group.clone() + held.filter(Text::is_pictorial).unwrap_or_default();
+    let named = Text::literal("watcher:") + state.clone();
     let keyed = (!is_obvious)
         .then(|| Text::literal(last_segment(&cursor.key)) + Text::literal("·") + state.clone());
-    let wordings = keyed.into_iter().chain([state, group]).collect();
+    let wordings = keyed.into_iter().chain([named, state, group]).collect();
     let flag =
         Flag::of_watcher(&out.painter, block.member, cursor, false, None).with_wordings(wordings);
 
     let band = position.map_or(frames.keys, |at| block.band(&out.painter, at, frames.keys));
     let room = Rect { right: frames.buffer.left - theme.gap, ..line };
-    let x = block.scale.start_of(lane.waits_at());
+    let x = block.scale.start_of(lane.cursor.next);
     let top = Point {
         x: x.min(room.right - theme.margin),
-        y: band.bottom + if x > room.right - theme.margin { theme.margin } else { 0 },
+        y: band.bottom + if x > room.right - theme.margin { theme.stroke } else { 0 },
     };
     if top.x < x {
         let elbow = format!("M{x} {}V{}H{}", band.bottom, top.y, top.x);

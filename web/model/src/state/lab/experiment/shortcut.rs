@@ -69,7 +69,9 @@ impl Shortcut {
             Shortcut::CampaignInFigure7(_) => lab.figure_7().is_some(),
             Shortcut::CatchUp => !lab.clock.playback.playing,
             Shortcut::StopReading(client) => !is_paused(client),
-            Shortcut::FillBuffer(_, member) | Shortcut::TakeSnapshot(member) => can_write_at(member),
+            Shortcut::FillBuffer(_, member) | Shortcut::TakeSnapshot(member) => {
+                can_write_at(member)
+            }
             Shortcut::ReadAgain(client) => is_paused(client),
             Shortcut::FillSegment(member) => {
                 can_write_at(member)

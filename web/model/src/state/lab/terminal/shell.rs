@@ -323,6 +323,19 @@ fn facts(world: &World) -> messages::Lab {
 
 // the commands that the shell asks for
 impl Printer<'_> {
+    /// A request in the background prints no answer. So of a loop that sends many for one key, only the last stays.
+    fn drop_repeated_request(&mut self, job: &Job, line: &str) {
+        let start = |line: &str| {
+            Some(line.strip_prefix("request ")?.split(' ').take(3).collect::<String>())
+        };
+        let last = self.scrollback.lines().last().filter(|it| Some(it.block) == job.block);
+        if let Some(last) = last.filter(|it| it.kind == LineKind::Echo)
+            && start(line).is_some_and(|it| Some(it) == start(&last.text.to_string()))
+        {
+            self.scrollback.change(last.id, None);
+        }
+    }
+
     /// Begins the block of a command that the shell asks for. Returns the block, and the line as it's shown.
     pub fn echo_expanded(&mut self, job: &mut Job, line: &str) -> (Block, String) {
         let typed = std::mem::take(&mut job.line);
@@ -333,6 +346,7 @@ impl Printer<'_> {
         // a command that the shell has left as it was isn't shown twice
         let is_same = line == typed || line.strip_prefix("etcdctl ") == Some(&typed);
         let block = job.block.filter(|_| is_same).unwrap_or_else(|| {
+            self.drop_repeated_request(job, line);
             let moment = Some(self.timeline.cursor());
             self.scrollback.push_in(job.terminal, LineKind::Echo, shown.as_str(), moment)
         });

@@ -14,7 +14,7 @@ use engine::{
 };
 use figures::{
     gesture::Verb,
-    scene::{ElementKind, Inner, Scene, Style},
+    scene::{ElementKind, Scene, StorePart, Style},
 };
 use model::{
     present::headline::{change::ChangeKind, request::Asked},
@@ -138,7 +138,7 @@ fn has_text(scene: &Scene, text: &str) -> bool {
 }
 
 fn has_watcher(scene: &Scene, group: &str) -> bool {
-    let is_watcher = |kind: &ElementKind| matches!(kind, ElementKind::Inner(Inner::Watcher(_)));
+    let is_watcher = |kind: &ElementKind| matches!(kind, ElementKind::Store(StorePart::Watcher(_)));
     scene.elements.iter().any(|it| is_watcher(&it.id.kind) && it.classes == group)
 }
 

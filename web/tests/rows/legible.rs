@@ -32,7 +32,14 @@ fn traffic_resizes_no_frame() {
         [None, Some(MachineId(2))].map(|open| Viewer { room, open, ..Viewer::default() })
     });
     let all = |lab: &Lab| viewers.each_ref().map(|[closed, _]| frames(&closed.look(lab).1));
-    let inside = |lab: &Lab| viewers.each_ref().map(|[_, opened]| frames(&opened.look(lab).1));
+    let inside = |lab: &Lab| {
+        viewers.each_ref().map(|[_, opened]| {
+            // the leader stands above the newest entry
+            let mut all = frames(&opened.look(lab).1);
+            all.retain(|(id, _)| id.member.is_none_or(|it| Some(it) == opened.open));
+            all
+        })
+    };
     let mut lab = after(5, "");
     // inside a member, the first keys, the first watcher and the first lease take room
     let mut used = after(

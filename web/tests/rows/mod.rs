@@ -303,6 +303,6 @@ fn an_entry_is_committed_even_if_its_member_forgot_that() {
     let (rows, scene) = Viewer { open: Some(MachineId(2)), ..Viewer::default() }.look(&lab);
     let log = rows.row(MachineId(2)).and_then(|row| row.log.as_ref().ok()).expect("it runs");
     assert!(log.has_forgotten_commit);
-    let entry = scene.find(&ElementKind::Entry { index: 9, term: 2 }.of(MachineId(2)));
-    assert_ne!(entry.expect("the put").style, Style::Dashed);
+    let texts = texts(&scene, Some(2));
+    assert!(texts.iter().any(|text| text.starts_with("committed, but")), "{texts:?}");
 }

@@ -20,7 +20,8 @@ use figures::{
         staging::{KINDS, MemberPart, Scope, scope, staging},
     },
     scene::{
-        Clock, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, Style, Transition,
+        Clock, Element, ElementKind, Inner, Origin, Pace, Pose, Rect, Scene, StorePart, Style,
+        Transition,
     },
 };
 use model::{
@@ -261,17 +262,18 @@ fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
 }
 
 #[test]
-fn a_watcher_from_the_past_gets_its_events_before_it_is_synced() {
+fn a_watcher_from_the_past_is_synced_once_its_events_are_on_their_way() {
     let (_, steps) = play(StoryId::Unsynced);
     let seen = steps.iter().filter_map(|(_, scene)| {
-        let is_flag = |it: &&Element| matches!(it.id.kind, ElementKind::Inner(Inner::Watcher(_)));
+        let is_flag =
+            |it: &&Element| matches!(it.id.kind, ElementKind::Store(StorePart::Watcher(_)));
         let flag = scene.elements.iter().find(is_flag)?;
         let events = count(scene, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Event(..))));
-        Some((flag.texts().last().expect("its group"), events))
+        Some((flag.classes.as_str(), events))
     });
     let mut seen = Vec::from_iter(seen);
     seen.dedup();
-    assert_eq!(seen, [("unsynced", 0), ("unsynced", 2), ("synced", 2)]);
+    assert_eq!(seen, [("unsynced", 0), ("synced", 1), ("synced", 2)]);
 }
 
 #[test]
@@ -479,7 +481,10 @@ fn a_record_that_was_written_earlier_does_not_fly_in_when_the_member_opens() {
 fn a_cancelled_watcher_no_longer_waits_in_its_lane() {
     let (member, steps) = play(StoryId::Cancelled);
     let (_, last) = steps.last().expect("a story has steps");
-    assert_eq!(count(last, |it| matches!(it.id.kind, ElementKind::Inner(Inner::Watcher(_)))), 0);
+    assert_eq!(
+        count(last, |it| matches!(it.id.kind, ElementKind::Store(StorePart::Watcher(_)))),
+        0
+    );
     let mut texts = last.elements.iter().flat_map(Element::texts);
     assert!(texts.any(|it| has_phrase(it, EN.closeup.cancelled)), "{member}");
 }

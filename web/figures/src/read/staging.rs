@@ -136,7 +136,7 @@ stagings! {
     Trusted:        Between,  Log,               Sent,                                    ReadTrusted, ReadNoted;
     IndexKnown:     Between,  Log Requests,      ,                                        ReadAnswered, ReadWaits;
     Behind:         Between,  Log Requests,      ,                                        ReadAnswered, ReadWaits;
-    CaughtUp:       Either,   Keys Requests,     Applied Revision Keys Batch,             ReadAnswered, ReadWaits;
+    CaughtUp:       Either,   Requests Log,      Applied Revision Keys Batch,             ReadAnswered, ReadWaits;
     PassedOn:       Between,  Requests,          ,                                        Forwarded, ReadArrives;
     HandedBack:     Between,  Requests,          ,                                        ForwardAnswered, ReadArrives;
     Lookup:         Within,   Keys,              ,                                        RangeAt, Lookup;

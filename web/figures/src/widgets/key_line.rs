@@ -228,7 +228,7 @@ impl KeyLine<'_> {
     fn fold(&self, painter: &Painter, piece: Piece, fold: Fold, frame: Rect) -> Element {
         let theme = &painter.theme;
         let dots = Text::literal("…").tone(Tone::Muted);
-        let side = theme.glyph.min(frame.height()).min(frame.width() - theme.stroke);
+        let side = theme.glyph.min(frame.height()).min(frame.width());
         let cross = Text::glyph(Glyph::Cross, side, "del");
         let wordings = match fold.tombstones {
             0 => vec![dots],
@@ -238,7 +238,11 @@ impl KeyLine<'_> {
         };
 
         let id = self.id(ElementKind::Changes { key: self.history.key.clone(), from: piece.from });
-        let rect = frame.with_height(frame.height().min(theme.tile_height));
+        // a cross is never smaller than a letter
+        let lacking =
+            if fold.tombstones > 0 { (theme.type_size - frame.width()).max(0) } else { 0 };
+        let rect =
+            frame.with_height(frame.height().min(theme.tile_height)).shrink_x(-(lacking + 1) / 2);
         let tile = theme
             .tile(id, &[theme.fit(wordings, frame.width())], Style::Clear, rect)
             .shape(Shape::Round);

@@ -98,7 +98,9 @@ pub fn flaws(timeline: &Timeline, scene: &Scene) -> Vec<String> {
     let mut values_by_label = BTreeMap::new();
     for element in &scene.elements {
         let mut check = |is_sound: bool, flaw: &str| {
-            flaws.extend((!is_sound).then(|| format!("{} {flaw}: {}", element.id, text(element))))
+            flaws.extend((!is_sound).then(|| {
+                format!("{} {flaw}: {} in {:?}", element.id, text(element), element.rect.size())
+            }))
         };
         check(element.type_size >= TYPE_SIZE, "is small");
         // a sign has its text beside it, and the middle of an odd width is rounded

@@ -302,6 +302,7 @@ impl<'a> Stage<'a> {
             Figure::Commit | Figure::Applied | Figure::Last => {
                 matches!(element.id.kind, ElementKind::Entry { index, .. } if index == value)
                     || matches!(element.id.kind, ElementKind::Inner(Inner::Record { index, .. }) if index == value)
+                    || is_detail(element) && says(element, &format!("entry {value}"))
             }
             Figure::Revision => {
                 element.id.kind == ElementKind::Number(Axis::Revision, value as i64)

@@ -193,9 +193,23 @@ impl Drawing<'_> {
         }
     }
 
-    /// Counts the keys that have no line, and says how far the database is.
+    /// Explains a forgotten commit, counts the keys that have no line, and says how far the database is.
     pub(super) fn notes(&self, scene: &mut Scene, space: &mut FreeSpace) {
         let (text, layout) = (&self.painter.words.inside, self.layout);
+        // otherwise, a dashed entry that is applied would look like a fault
+        if self.shows(MemberPart::Log)
+            && self.row.log.as_ref().is_ok_and(|log| log.has_forgotten_commit)
+        {
+            let wordings = [self.painter.words.rows.committed_forgotten.into()];
+            let line = layout.log.below(self.theme.chip_pitch());
+            self.note(
+                scene,
+                space,
+                ElementKind::Inner(Inner::Summary(MemberPart::Log)),
+                &wordings,
+                line,
+            );
+        }
         if self.shows(MemberPart::Keys)
             && let Ok(keys) = &self.row.store
         {

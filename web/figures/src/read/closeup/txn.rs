@@ -143,7 +143,7 @@ impl Txn {
 
     /// Returns what a comparison found in the store, before the branch changed it.
     pub fn found(&self, at: usize, store: &Store) -> Option<Found> {
-        let (decision, compare) = (self.decision.as_ref()?, &self.request.compare[at]);
+        let (decision, compare) = (self.decision.as_ref()?, self.request.compare.get(at)?);
         match &decision.failed {
             Some((failed, _)) if *failed < at => return Some(Found::Skipped),
             Some((failed, kv)) if *failed == at && kv.version == 0 => return Some(Found::Missing),

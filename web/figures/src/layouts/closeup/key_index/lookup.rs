@@ -31,7 +31,7 @@ const CLIENTS_WIDTH: Em = Em(8.4);
 /// On a phone, you stand above the picture.
 const CLIENTS_HEIGHT: Em = Em(3.7);
 /// The words "key index" and "database" stand before the lines.
-const TITLES_WIDTH: Em = Em(6.2);
+const TITLES_WIDTH: Em = Em(6.8);
 const NAMES_WIDTH: Em = Em(3.4);
 const LONG_NAMES_WIDTH: Em = Em(6.4);
 const COLUMN_WIDTH: Em = Em(3.7);
@@ -223,8 +223,7 @@ impl Frames {
         let titles =
             [(MemberPart::Keys, self.keys.row(0, lines.max(1))), (MemberPart::Database, self.rows)];
         for (part, line) in titles {
-            let frame =
-                Rect { left: memory.left + theme.margin, right: line.left + theme.padding, ..line };
+            let frame = Rect { left: memory.left + theme.margin, right: line.left, ..line };
             let name =
                 theme.fit([Text::note(out.words.inside.part_name(part)).bold()], frame.width());
             out.add(theme.label(

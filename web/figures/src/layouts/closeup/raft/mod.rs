@@ -84,7 +84,16 @@ fn all_members(source: &PartSource, raft: &Raft, disks: &mut Disks) -> CloseUp {
     let hints =
         &LayoutHints { prompt: None, ..LayoutHints::new(read, stage.size(), source.options) };
     let (rows, scene) = if has_roles {
-        roles::draw(source.words, read, hints, disks)
+        let (rows, mut scene) = roles::draw(source.words, read, hints, disks);
+        // on a low stage, the arrows have no room for their reasons
+        if stage.height()
+            < roles::height(&source.options.theme, rows.rows.len(), omitted, stage.width())
+        {
+            scene.elements.retain(
+                |it| !matches!(&it.id.kind, ElementKind::Detail { name, .. } if name == "reason"),
+            );
+        }
+        (rows, scene)
     } else {
         rows::draw(read, hints, source.options, disks, None)
     };
@@ -195,6 +204,7 @@ fn beside(
         let below = below.align(label.rect.width(), label.rect.height(), Anchor::End);
         let places = [label.rect, below.translate(Point { x: -theme.padding, y: 0 })];
         let places = places.into_iter().take(if at == 0 { 2 } else { 1 });
+        let places = Vec::from_iter(places.filter(|it| it.bottom <= out.stage.bottom));
         space.place(&mut out.result.scene, label, places);
     }
 }

@@ -301,7 +301,7 @@ fn lane(
 
 /// Draws a transaction as a fork: its comparisons up to the one that has decided, and both branches.
 fn branches(out: &mut CloseUpBuilder, txn: &Txn, store: &Store) {
-    let (theme, text, all) = (out.theme, &out.words.closeup, &txn.request.compare);
+    let (theme, text) = (out.theme, &out.words.closeup);
     let frame = out.stage.at_most(theme.px(BRANCHES_WIDTH), out.stage.height());
     let [condition, fork, below] = frame.bands([
         (2 * theme.tile_height, 2),
@@ -317,34 +317,7 @@ fn branches(out: &mut CloseUpBuilder, txn: &Txn, store: &Store) {
     ));
 
     let failed = txn.decision.as_ref().and_then(|it| Some(it.failed.as_ref()?.0));
-    let count = all.len().min((condition.height() / theme.tile_height) as usize);
-    let first = (failed.unwrap_or(0) + 1).saturating_sub(count);
-    for at in first..first + count {
-        let block = condition
-            .row(at - first, count)
-            .with_height(2 * theme.line_height)
-            .shrink_x(theme.padding);
-        let opening = Text::note(if at == 0 { text.only_if } else { text.and });
-        let rest = Text::note(if at + 1 == first + count && all.len() > count {
-            text.more(all.len() - count)
-        } else {
-            String::new()
-        });
-        let wordings = comparison(out, &all[at])
-            .into_iter()
-            .map(|it| opening.clone() + it.bold() + rest.clone());
-        out.add(out.label(format!("compare {at}"), wordings, block.row(0, 2), Anchor::Middle));
-        let found = txn.found(at, store).map(|it| Text::words(finding(out.words, &all[at], &it)));
-        let found =
-            found.map(|it| it.tone(if failed == Some(at) { Tone::Alarm } else { Tone::Muted }));
-        out.add(
-            out.label(format!("found {at}"), found, block.row(1, 2), Anchor::Middle)
-                .beat(Beat::Commit),
-        );
-    }
-    if all.is_empty() {
-        out.note("no compares", text.no_compares, condition, Anchor::Middle);
-    }
+    comparisons(out, txn, store, failed, condition);
 
     for (side, (is_then, name, answer)) in
         [(true, text.then, text.yes), (false, text.otherwise, text.no)].into_iter().enumerate()
@@ -379,5 +352,44 @@ fn branches(out: &mut CloseUpBuilder, txn: &Txn, store: &Store) {
             cell,
         );
         out.add(tile.hue(hue).changes(Beat::Apply));
+    }
+}
+
+/// Writes the comparisons up to the one that has `failed`, each with what it found.
+fn comparisons(
+    out: &mut CloseUpBuilder,
+    txn: &Txn,
+    store: &Store,
+    failed: Option<usize>,
+    condition: Rect,
+) {
+    let (theme, text, all) = (out.theme, &out.words.closeup, &txn.request.compare);
+    let count = all.len().min((condition.height() / theme.tile_height) as usize);
+    let first = (failed.unwrap_or(0) + 1).saturating_sub(count);
+    for at in first..first + count {
+        let block = condition
+            .row(at - first, count)
+            .with_height(2 * theme.line_height)
+            .shrink_x(theme.padding);
+        let opening = Text::note(if at == 0 { text.only_if } else { text.and });
+        let rest = Text::note(if at + 1 == first + count && all.len() > count {
+            text.more(all.len() - count)
+        } else {
+            String::new()
+        });
+        let wordings = comparison(out, &all[at])
+            .into_iter()
+            .map(|it| opening.clone() + it.bold() + rest.clone());
+        out.add(out.label(format!("compare {at}"), wordings, block.row(0, 2), Anchor::Middle));
+        let found = txn.found(at, store).map(|it| Text::words(finding(out.words, &all[at], &it)));
+        let found =
+            found.map(|it| it.tone(if failed == Some(at) { Tone::Alarm } else { Tone::Muted }));
+        out.add(
+            out.label(format!("found {at}"), found, block.row(1, 2), Anchor::Middle)
+                .beat(Beat::Commit),
+        );
+    }
+    if all.is_empty() {
+        out.note("no compares", text.no_compares, condition, Anchor::Middle);
     }
 }

@@ -92,6 +92,19 @@ impl Parts {
         }
     }
 
+    /// Returns the store's share of the width.
+    fn store_percent(self) -> i32 {
+        let has_log = self.has(MemberPart::Log) || self.has(MemberPart::Wal);
+        let has_store =
+            [MemberPart::Batch, MemberPart::Database, MemberPart::Leases].map(|it| self.has(it));
+        match (has_log, has_store.contains(&true)) {
+            (false, _) => 100,
+            (true, false) => 0,
+            (true, true) if self.omitted.revisions && !self.has(MemberPart::Keys) => 38,
+            (true, true) => 53,
+        }
+    }
+
     /// Returns true if the memory has neither the log nor the key index.
     pub fn is_plain(self) -> bool {
         !self.has(MemberPart::Log) && !self.has(MemberPart::Keys)
@@ -227,15 +240,7 @@ impl Layout {
         let mut left =
             memory.union(disk).shrink_x(if is_narrow { theme.padding } else { theme.line_height });
         left.take_left(if is_narrow { 0 } else { theme.margin });
-        let has_log = parts.has(MemberPart::Log) || parts.has(MemberPart::Wal);
-        let has_store =
-            [MemberPart::Batch, MemberPart::Database, MemberPart::Leases].map(|it| parts.has(it));
-        let percent = match (has_log, has_store.contains(&true)) {
-            (false, _) => 100,
-            (true, false) => 0,
-            (true, true) if parts.omitted.revisions && !parts.has(MemberPart::Keys) => 38,
-            (true, true) => 53,
-        };
+        let percent = parts.store_percent();
         let right = left.take_right(left.width() * percent / 100);
         left.take_right(if percent % 100 == 0 {
             0

@@ -199,10 +199,8 @@ impl Drawing<'_> {
     fn names(&self, scene: &mut Scene, space: &mut FreeSpace) {
         let (theme, text) = (&self.theme, &self.painter.words.inside);
         for (part, line, _) in self.layout.zones().filter(|(part, ..)| self.shows(*part)) {
-            let name = match part {
-                MemberPart::Batch if self.rows.omitted.part(part) => text.newest_changes,
-                _ => text.part_name(part),
-            };
+            let is_unnamed = part == MemberPart::Batch && self.rows.omitted.part(part);
+            let name = if is_unnamed { text.newest_changes } else { text.part_name(part) };
             let name = Text::words(name).bold();
             let long = name.clone() + self.subtitle(part);
             let label =

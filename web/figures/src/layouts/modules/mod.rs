@@ -79,11 +79,7 @@ pub fn draw(
     let modules = Modules::new(source.timeline, opened.member, opened.story);
     let drawing = Drawing {
         words,
-        painter: Painter {
-            theme: layout.theme,
-            words: words,
-            names: &request::short_names(request),
-        },
+        painter: Painter { theme: layout.theme, words, names: &request::short_names(request) },
         small: layout.theme.with_type_size(layout.theme.type_size * 7 / 8),
         source,
         member: opened.member,

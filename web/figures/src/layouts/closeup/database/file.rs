@@ -80,28 +80,7 @@ pub(super) fn draw(source: &PartSource, db: &Database, quota: Option<u64>) -> Cl
         limit(&mut out, quota, Rect { left: up_to(quota).right, ..bar.union(below) }, above);
     }
     if let CrashState::Defrag { size: new } = db.state {
-        let lines = [Text::words(text.new_file).bold(), Text::literal(size(new))];
-        let place = legend.align(
-            theme.width(&lines[0]).max(theme.width(&lines[1])) + theme.tile_height,
-            legend.height() - theme.gap,
-            Anchor::Start,
-        );
-        let copy = File { state: FileState::InUse }.element(
-            &out.painter,
-            out.id(Layer::Frames, "new file"),
-            &lines,
-            place,
-        );
-        out.add(copy.classes("unsaved"));
-        out.add(
-            out.arrow(
-                "copying",
-                [file.bottom + theme.gap, place.top]
-                    .map(|y| Point { x: file.left + theme.margin, y })
-                    .into(),
-                Hue::You,
-            ),
-        );
+        new_file(&mut out, new, file, legend);
     } else {
         for (at, (usage, bytes)) in USES.into_iter().zip(parts(db)).enumerate() {
             explain(&mut out, usage, bytes, legend.row(at, USES.len()));
@@ -201,4 +180,31 @@ fn explain(out: &mut CloseUpBuilder, usage: PageUse, bytes: u64, mut line: Rect)
     let wordings = [text.page_use_long(usage), text.page_use(usage)]
         .map(|it| Text::literal(size(bytes)).bold() + Text::words(it));
     out.add(out.label(format!("{usage:?} size"), wordings, line, Anchor::Start));
+}
+
+/// Draws the file that a defragmentation is copying into, in the legend's place.
+fn new_file(out: &mut CloseUpBuilder, new: u64, file: Rect, legend: Rect) {
+    let (theme, text) = (out.theme, &out.words.closeup);
+    let lines = [Text::words(text.new_file).bold(), Text::literal(size(new))];
+    let place = legend.align(
+        theme.width(&lines[0]).max(theme.width(&lines[1])) + theme.tile_height,
+        legend.height() - theme.gap,
+        Anchor::Start,
+    );
+    let copy = File { state: FileState::InUse }.element(
+        &out.painter,
+        out.id(Layer::Frames, "new file"),
+        &lines,
+        place,
+    );
+    out.add(copy.classes("unsaved"));
+    out.add(
+        out.arrow(
+            "copying",
+            [file.bottom + theme.gap, place.top]
+                .map(|y| Point { x: file.left + theme.margin, y })
+                .into(),
+            Hue::You,
+        ),
+    );
 }

@@ -54,10 +54,9 @@ pub(super) fn draw(source: &PartSource, disks: &mut Disks) -> CloseUp {
         }
         _ => text.in_use(&size(db.in_use), &size(db.size)),
     };
-    let more = match db.state {
-        CrashState::Safe if layer == CloseUpLayer::File => text.quota_hint.into(),
-        state => after_a_crash(source.words, state),
-    };
+    let is_about_quota = layer == CloseUpLayer::File && matches!(db.state, CrashState::Safe);
+    let more =
+        if is_about_quota { text.quota_hint.into() } else { after_a_crash(source.words, db.state) };
     CloseUp { answer, more, ..close_up }
 }
 

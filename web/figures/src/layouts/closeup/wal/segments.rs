@@ -284,7 +284,7 @@ fn entry(out: &mut CloseUpBuilder, rows: &Rows, file: &WalFile, column: &Column,
     cell.take_bottom(theme.padding);
     let frame = cell.take_bottom(side).at_most(cell.width() - theme.gap, side);
     let line = cell.take_bottom(theme.chip_height);
-    let found = file.entry(column);
+    let found = file.entry(column).filter(|(it, _)| !it.label.purpose.is_internal());
     let tone = if found.is_some_and(|(it, _)| it.is_followed) { Tone::Hue } else { Tone::Muted };
 
     if !rows.omitted.indexes {

@@ -228,10 +228,9 @@ fn flag(
             .with_glyph_size(theme.line_height + theme.stroke)
     });
     let state = group.clone() + held.filter(Text::is_pictorial).unwrap_or_default();
-    let named = Text::literal("watcher:") + state.clone();
     let keyed = (!is_obvious)
         .then(|| Text::literal(last_segment(&cursor.key)) + Text::literal("·") + state.clone());
-    let wordings = keyed.into_iter().chain([named, state, group]).collect();
+    let wordings = keyed.into_iter().chain([state, group]).collect();
     let flag =
         Flag::of_watcher(&out.painter, block.member, cursor, false, None).with_wordings(wordings);
 

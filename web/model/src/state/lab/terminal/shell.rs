@@ -330,7 +330,7 @@ impl Printer<'_> {
         };
         let last = self.scrollback.lines().last().filter(|it| Some(it.block) == job.block);
         if let Some(last) = last.filter(|it| it.kind == LineKind::Echo)
-            && start(line).is_some_and(|it| Some(it) == start(&last.text.to_string()))
+            && start(line).is_some_and(|it| Some(it) == start(last.text.as_ref()))
         {
             self.scrollback.change(last.id, None);
         }

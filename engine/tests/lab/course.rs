@@ -160,13 +160,15 @@ fn changed_steps(kept: &str) -> (usize, Vec<String>) {
     (count, changed)
 }
 
-/// The steps of the core course that got pets, a new bet or a task for the mouse after 640cb80e.
-const REWRITTEN: [(&str, &[usize]); 5] = [
+/// The steps that got pets, a new bet or a task for the mouse after 640cb80e.
+const REWRITTEN: [(&str, &[usize]); 7] = [
     ("01-three-machines", &[4]),
     ("05-compacted", &[3, 4, 5]),
     ("07-taken-back", &[4]),
     ("16-lease-ttl", &[1, 2, 4, 5, 6, 8, 9, 10]),
     ("20-the-batch", &[4, 6]),
+    ("25-segments", &[2, 3, 4, 5, 7, 8]),
+    ("26-unsynced", &[4, 5, 6, 7]),
 ];
 
 #[test]

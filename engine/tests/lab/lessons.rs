@@ -100,7 +100,9 @@ fn knob_bones(knob: Option<&Knob>) -> String {
 fn figure_bones(figure: &Figure) -> String {
     let button = figure.button.as_ref().map(|_| String::new());
     let knob = knob_bones(figure.knob.as_ref());
-    format!("{:?} {knob}", Figure { button, knob: None, ..figure.clone() })
+    let starts = Vec::from_iter(figure.captions.iter().map(|caption| &caption.from));
+    let rest = Figure { button, knob: None, captions: Vec::new(), ..figure.clone() };
+    format!("{rest:?} {knob} {starts:?}")
 }
 
 #[test]

@@ -17,7 +17,7 @@
 //! Write a function in this file, and give it a place in `CHAIN`. If it may refuse a request, as
 //! the quota does, add a `Gate`, and the name that the command `path` prints for it in
 //! `lab/insight/path/step.rs`. A figure only shows it with a row in `APPLIERS` of
-//! `web/model/src/present/pictures/modules/mod.rs`.
+//! `web/figures/src/read/modules/mod.rs`.
 
 use super::{
     Applier,

@@ -20,7 +20,7 @@
 //! - **Some pictures are only figures.** A `Diagram` has no menu entry and no link. It shows Raft's
 //!   roles, the member list with its majority, or the modules of etcd's source.
 //! - **The modules play a story by the real clock** (`state/lesson/tour.rs`), because several of
-//!   its steps share a moment. `present/pictures/modules/` turns each step into a route through the
+//!   its steps share a moment. `web/figures/src/read/modules/` turns each step into a route through the
 //!   member.
 
 use super::session::LessonSession;

@@ -17,7 +17,7 @@ use std::{cell::Cell, fs};
 /// The member and the tab that the stage shows, such as `n2 WAL`.
 const PLACE: &str = "(find => [
     find('[data-open]')?.dataset.open ?? find(':is([data-picker=shown], .member-menu .symbol)')?.textContent,
-    find('header :is(.switch [aria-pressed=true], h2:not(.switch))')?.textContent,
+    find('header :is(.switch [aria-pressed=true], h2:not(.switch)):not(.parts nav > :first-child)')?.textContent,
 ])(it => document.querySelector(`.middle ${it}`)).filter(Boolean).join(' ')";
 
 fn part_names() -> [&'static str; PARTS.len()] {

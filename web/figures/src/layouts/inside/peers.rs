@@ -1,4 +1,4 @@
-//! Who the member talks to: the other members in a line above it, and whoever asks it something.
+//! The other members in a line above the opened one, and the requests that clients send to it.
 
 use super::{Drawing, clients::Clients};
 use crate::{

@@ -215,7 +215,7 @@ impl Frames {
         Frames { clients, circle, memory, disk, handle, keys, numbers, rows, facts }
     }
 
-    /// Draws the memory and the disk with their names, and whoever asks.
+    /// Draws the memory and the disk with their names, and the clients that ask.
     fn draw(&self, out: &mut CloseUpBuilder, rows: &Rows, lines: usize) {
         let (theme, source, Frames { memory, disk, circle, .. }) = (out.theme, out.source, *self);
         Floors { memory: Some(memory), disk, is_running: true, corner: Anchor::Start }

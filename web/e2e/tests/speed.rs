@@ -152,18 +152,37 @@ async fn figures_of_the_rows() -> Answer {
     rows(&browser, &site, "rows", open_rows).await?;
     rows(&browser, &site, "member", open_leader).await?;
 
-    // the large store is still there
-    println!("close_up_open_100000_keys: {:.0} ms", slowest_close_up(&browser).await?);
-
-    let watches = Vec::from_iter((0..1000).map(|key| format!("watch k{key} --endpoints=n1")));
-    let segments = "load 100/s put --keys=1 --size=16000 --for=2s";
-    for (name, lines) in [("1000_watchers", &*watches.join("; ")), ("50_segments", segments)] {
-        lead(&browser, &site, 3, 7).await?;
-        run(&browser, &format!("{lines}; put k7 cat; run 300ms")).await?;
-        println!("close_up_open_{name}: {:.0} ms", slowest_close_up(&browser).await?);
-    }
     Ok(())
 }
+
+/// Measures the slowest close-up of a member that has much of one thing.
+#[tokio::test]
+#[ignore = "measures for some seconds: cargo xtask bench"]
+async fn figures_of_close_ups() -> Answer {
+    let (site, browser) = (Site::start(), Browser::start().await?);
+    browser.prefers(Scheme::Light, false).await?;
+    tokio::time::sleep(SETTLED).await;
+    fill(&browser, &site).await?;
+    println!("close_up_open_100000_keys: {:.0} ms", slowest_close_up(&browser).await?);
+
+    lead(&browser, &site, 3, 7).await?;
+    let watches = Vec::from_iter((0..1000).map(|key| format!("watch k{key} --endpoints=n1")));
+    run(&browser, &format!("{}; put k7 cat; run 300ms", watches.join("; "))).await?;
+    let metric = browser.eval("window.lab.run('metrics n1 mvcc_watcher_total').text").await?;
+    assert!(metric.as_str().is_some_and(|text| text.contains("total 1000")), "{metric}");
+    println!("close_up_open_1000_watchers: {:.0} ms", slowest_close_up(&browser).await?);
+
+    lead(&browser, &site, 3, 7).await?;
+    run(&browser, FIFTY_SEGMENTS).await?;
+    browser.act("location.hash = 'inside=n1.wal'").await?;
+    browser.sees(".scene text", "50").await?;
+    println!("close_up_open_50_segments: {:.0} ms", slowest_close_up(&browser).await?);
+    Ok(())
+}
+
+/// Each of these puts fills a segment.
+const FIFTY_SEGMENTS: &str = "cluster 3 --seed=7 --segment-size-bytes=16000; run until leader; run 1s; \
+    load 50/s put --keys=1 --size=16000 --for=1s --clients=1; put k7 cat; run 300ms";
 
 async fn slowest_close_up(browser: &Browser) -> Answer<f64> {
     let mut slowest_ms: f64 = 0.0;

@@ -87,8 +87,8 @@ fn story_faults(words: Words, lab: &mut Lab, story: &Story, room: (i32, i32)) ->
         let mut wrong = faults(&scene);
         // within a moment, the picture only reaches the engine's state at the last step
         if story.steps.get(done).is_none_or(|next| next.moment > step.moment)
- // `closeups/truth.rs` checks the other scopes
- && !matches!(scope(story, done), Scope::Segments | Scope::Lanes)
+            // `closeups/truth.rs` checks the other scopes
+            && !matches!(scope(story, done), Scope::Segments | Scope::Lanes)
             && step.revision.is_none()
         {
             wrong.extend(lies(lab.timeline(), &rows, &scene));
@@ -262,7 +262,7 @@ fn a_put_passes_etcds_parts_and_its_row_sinks_from_the_batch_into_the_file() {
 }
 
 #[test]
-fn a_watcher_from_the_past_is_synced_once_its_events_are_on_their_way() {
+fn a_watcher_from_the_past_is_sent_its_events_before_it_is_synced() {
     let (_, steps) = play(StoryId::Unsynced);
     let seen = steps.iter().filter_map(|(_, scene)| {
         let is_flag =
@@ -273,7 +273,7 @@ fn a_watcher_from_the_past_is_synced_once_its_events_are_on_their_way() {
     });
     let mut seen = Vec::from_iter(seen);
     seen.dedup();
-    assert_eq!(seen, [("unsynced", 0), ("synced", 1), ("synced", 2)]);
+    assert_eq!(seen, [("unsynced", 0), ("unsynced", 1), ("synced", 1), ("synced", 2)]);
 }
 
 #[test]

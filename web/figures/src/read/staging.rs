@@ -146,7 +146,7 @@ stagings! {
     Watching:       Lanes,    Watchers,          Watchers Events,                         EventsSent, Watch;
     Unsynced:       Lanes,    Watchers Database, Watchers Events,                         CaughtUp, Watch;
     Scan:           Lanes,    Database Watchers, ,                                        CaughtUp, SyncWatchers;
-    Missed:         Lanes,    Watchers Database, Events,                                  EventsSent, SyncWatchers;
+    Missed:         Lanes,    Watchers Database, Events Buffer,                           EventsSent, SyncWatchers;
     Resynced:       Lanes,    Watchers,          Watchers Buffer,                         CaughtUp, SyncWatchers;
     Received:       Lanes,    Watchers,          Events,                                  EventsSent, WatchSend;
     Stalls:         Lanes,    Watchers,          ,                                        ClientTooSlow, WatchSend;

@@ -82,7 +82,12 @@ impl Drawing<'_> {
 
         // only the leader knows who has an entry, so the count stands beside it
         let counter = leader.and_then(|id| self.rows.row(id)).unwrap_or(self.row);
+        // at a follower, the arrow of the commit takes its place
+        let applied = self.row.log.as_ref().ok().and_then(|log| log.applied);
+        let is_told =
+            leader.is_some() && self.subject_entry().is_some_and(|it| applied >= Some(it.index));
         if let Some(tally) = self.row.tally.as_ref().or(counter.tally.as_ref())
+            && !is_told
             && line.width() >= theme.px(MIN_TALLY_WIDTH)
         {
             let boxed = TallyBox::new(tally, counter.member.term);

@@ -82,8 +82,10 @@ impl Drawing<'_> {
         }
         if let Some(entry) = self.subject_entry() {
             legs.extend(self.append(scene, entry));
-            legs.extend(self.commit(scene, entry));
-            legs.extend(self.apply(scene, entry));
+            let commit = self.commit(scene, entry);
+            let is_commit_drawn = commit.is_some();
+            legs.extend(commit);
+            legs.extend(self.apply(scene, entry, is_commit_drawn));
         }
         legs.extend(self.flush(scene));
         legs
@@ -247,11 +249,7 @@ impl Drawing<'_> {
         let y = layout.memory.top + theme.padding;
         let corners = [(from, leader.bottom), (from, y), (x, y), (x, tile.center_y() - theme.gap)];
         let corners = corners.map(|(x, y)| Point { x, y }).into();
-        let heights = [
-            layout.request.center_y(),
-            layout.request.bottom + theme.margin,
-            layout.log_title.center_y(),
-        ];
+        let heights = [layout.request.center_y(), layout.above_log().center_y()];
         (has_room && log.applied >= Some(index)).then(|| {
             Leg::new(Link::Commit, corners, self.painter.words.inside.commits, Beat::Commit)
                 .beside(heights)
@@ -259,7 +257,12 @@ impl Drawing<'_> {
     }
 
     /// Returns an entry's way to the batch, and its fork to the key index.
-    fn apply(&self, scene: &Scene, &Entry { index, term, .. }: &Entry) -> Vec<Leg> {
+    fn apply(
+        &self,
+        scene: &Scene,
+        &Entry { index, term, .. }: &Entry,
+        is_commit_drawn: bool,
+    ) -> Vec<Leg> {
         let (text, layout) = (&self.painter.words.inside, self.layout);
         let log = self.row.log.as_ref().ok().filter(|log| log.applied >= Some(index));
         let Some((log, tile)) = log.zip(self.place_of(scene, ElementKind::Entry { index, term }))
@@ -282,6 +285,7 @@ impl Drawing<'_> {
             ];
         }
         let wordings = match self.leader() {
+            Some(_) if is_commit_drawn => &text.applies_when_told[2..],
             Some(_) => text.applies_when_told,
             None if layout.parts.has_peers => text.applies_with_majority,
             None => &text.applies_with_majority[1..],

@@ -78,7 +78,10 @@ impl Lane {
         let client = member.at(Facet::Events).world.client(cursor.client)?;
         let watches = client.requests.values().flat_map(|request| request.stream.watches());
         let heard = watches.filter_map(|watch| watch.heard).max().unwrap_or(0);
-        let waiting = buffered.first().or(held.as_ref()).map_or(cursor.next, |it| it.0);
+        // a story shows the events leave before the watcher changes its group
+        let sender = member.at(Facet::Events).server().and_then(|it| Cursor::new(it, cursor.id));
+        let next = sender.map_or(cursor.next, |it| it.next.max(cursor.next));
+        let waiting = buffered.first().or(held.as_ref()).map_or(next, |it| it.0);
         let first = watcher.first_revision.0;
         let mut received = changes(store, watcher, (first..=heard.min(waiting - 1)).rev());
         received.reverse();

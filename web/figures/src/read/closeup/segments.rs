@@ -14,12 +14,12 @@ use crate::{
 };
 use engine::{
     base::{Index, Names, SmallMap},
-    etcd::wal::Decoded,
+    etcd::{raft, wal::Decoded},
     sim::Machine,
 };
 
 /// An older file with more entries isn't read, and only shows their range.
-const MAX_READ_ENTRIES: Index = 64;
+pub(crate) const MAX_READ_ENTRIES: Index = 64;
 /// So many of a file's last records are searched for entries.
 const SEARCHED_RECORDS: usize = 40;
 
@@ -61,15 +61,12 @@ impl WalFile {
 
             let mut older = WalIndex::default();
             let index = if next.is_none() { &mut *newest } else { &mut older };
-            let views =
-                Vec::from_iter(views.iter().filter(|it| is_read && it.seq == own.seq).cloned());
-            let records = Segment::read(machine, &views, None, index)
-                .map(|it| it.views(it.total.saturating_sub(SEARCHED_RECORDS)..it.total));
+            let read =
+                if is_read { last_entries(machine, &views, own.seq, index) } else { Vec::new() };
 
             // a later record with the same index has replaced the earlier one
             let mut entries = SmallMap::default();
-            for record in records.iter().flatten() {
-                let Ok(Decoded::Entry(entry)) = &record.decoded else { continue };
+            for entry in &read {
                 let safety = match entry.index {
                     index if index > wal.synced => Safety::NotOnDisk,
                     index if index <= committed => Safety::Committed,
@@ -115,4 +112,20 @@ impl WalFile {
         }
         split(&own)
     }
+}
+
+/// Returns the entries among a segment's last records, in the order in which they were written.
+pub(crate) fn last_entries(
+    machine: &Machine,
+    all: &[SegmentView],
+    seq: u64,
+    index: &mut WalIndex,
+) -> Vec<raft::Entry> {
+    let segment = Segment::read(machine, all, Some(seq), index).filter(|it| it.view.seq == seq);
+    let records = segment.map(|it| it.views(it.total.saturating_sub(SEARCHED_RECORDS)..it.total));
+    let entries = records.into_iter().flatten().filter_map(|record| {
+        let Ok(Decoded::Entry(entry)) = record.decoded else { return None };
+        Some(entry)
+    });
+    entries.collect()
 }

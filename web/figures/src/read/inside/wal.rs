@@ -3,20 +3,25 @@
 use super::Reader;
 use crate::read::{
     Blank, Piece,
+    closeup::{
+        records::SegmentView,
+        segments::{MAX_READ_ENTRIES, last_entries},
+        wal_index::WalIndex,
+    },
     log::{Entry, entry, on_disk},
     pieces,
     staging::Facet,
 };
 use engine::{
     base::Index,
-    etcd::{server::EtcdServer, snap, wal},
+    etcd::{raft, server::EtcdServer, snap, wal},
     lab::insight::{member_log::MemberLog, story::Kind},
     sim::Machine,
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Wal {
-    /// Each with its entry, unless it's folded or the log no longer has it.
+    /// Each with its entry, unless it's folded, or is only left in a large file.
     pub records: Vec<(Piece, Option<Entry>)>,
     /// The last entry that is written, and the last one whose fsync is over.
     pub written: Index,
@@ -60,8 +65,20 @@ impl Reader<'_> {
         let written = self.focus.index.filter(|_| is_skipped).unwrap_or(written);
         let synced = on_disk(log).min(written);
         let pieces = pieces(self.indexes, &[oldest - 1, synced as i64], written as i64);
+        let is_dropped = |piece: &Piece| !piece.is_folded && (piece.to as Index) < log.first();
+        let dropped = match member.machine {
+            Some(machine) if pieces.iter().any(is_dropped) => {
+                dropped(machine, &segments, written, log.first())
+            }
+            _ => Vec::new(),
+        };
         let records = pieces.into_iter().filter(|piece| piece.to >= oldest).map(|piece| {
-            (piece, entry(log, piece.to as Index).filter(|_| !piece.is_folded).map(self.describe))
+            let index = piece.to as Index;
+            let held = entry(log, index).map(self.describe);
+            // etcd's own entries have no room for their words there
+            let read = || dropped.iter().rfind(|it| it.index == index).map(self.describe);
+            let found = held.or_else(|| read().filter(|it| !it.label.purpose.is_internal()));
+            (piece, found.filter(|_| !piece.is_folded))
         });
         let held = member.at(Facet::Locks).server().map_or(&[][..], |it| it.wal().segments());
         Ok(Wal {
@@ -73,6 +90,22 @@ impl Reader<'_> {
             segment_bytes: member.world.scenario().segment_bytes,
         })
     }
+}
+
+/// Returns the last entries before `first`, which the log in memory has dropped. Only small files are read.
+fn dropped(
+    machine: &Machine,
+    segments: &[Segment],
+    written: Index,
+    first: Index,
+) -> Vec<raft::Entry> {
+    let views = SegmentView::all(machine);
+    let ends = segments.iter().skip(1).map(|next| next.index).chain([written]);
+    let near = segments.iter().zip(ends).filter(|(segment, end)| {
+        segment.index < first && end.max(&first) - segment.index < MAX_READ_ENTRIES
+    });
+    near.flat_map(|(it, _)| last_entries(machine, &views, it.seq, &mut WalIndex::default()))
+        .collect()
 }
 
 fn segments(machine: &Machine) -> Vec<Segment> {

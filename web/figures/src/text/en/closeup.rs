@@ -383,5 +383,7 @@ words! {
         older_txn: "An older one";
         newest_txn: "The newest";
         not_rewritten: "never pointed at the copies";
+        holds: "holds";
+        watchers_heading: "watchers";
     }
 }

@@ -28,6 +28,8 @@ const MAX_STACKED_HEIGHT: i32 = 380;
 /// The ring of a single member, or of up to three.
 const LONE_RING_HEIGHT: i32 = 280;
 const SMALL_RING_HEIGHT: i32 = 400;
+/// The lanes of up to three members leave a laptop room for a question.
+const SMALL_LANES_HEIGHT: i32 = 400;
 /// The logs alone: their axis, and each member.
 const TERMS_AXIS_HEIGHT: i32 = 110;
 const TERMS_ROW_HEIGHT: i32 = 60;
@@ -77,6 +79,7 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
         }
         Level::Part(Part::Leases) => most,
         Level::Part(_) => closeup::height(theme, width) + heading(omitted),
+        Level::Lanes if drawn(omitted) <= 3 && !is_narrow(width) => SMALL_LANES_HEIGHT,
         Level::Cluster | Level::Lanes | Level::Programs | Level::Tool(_) => most,
     };
     let chosen = chosen.map(|level| (level, Omitted::default()));

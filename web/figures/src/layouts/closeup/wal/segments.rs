@@ -36,6 +36,7 @@ const NARROW_ROW_HEIGHT: Em = Em(9.6);
 const FILE_HEIGHT: Em = Em(6.4);
 const NARROW_FILE_HEIGHT: Em = Em(5.6);
 const PITCH: Em = Em(3.0);
+const WORDS_PITCH: Em = Em(5.0);
 /// Entries with words get up to this much more.
 const MAX_STRETCH: Em = Em(3.4);
 const NEARLY_FULL: u64 = 80;
@@ -136,9 +137,7 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
     let columns =
         Vec::from_iter(wanted.chunks(across).flat_map(|row| share(&theme, row.into(), width)));
     let labels = files.iter().flat_map(|file| file.entries().map(|(entry, _)| &entry.label));
-    let is_wordy = |label: &Label| {
-        !label.purpose.is_internal() && label.value.as_ref().and_then(|it| Text::face(it)).is_none()
-    };
+
     let labels = Vec::from_iter(labels);
     let stretch = if labels.iter().copied().any(is_wordy) {
         stretch(&theme, &columns, across, width)
@@ -165,8 +164,16 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
         let is_newest = at + 1 == files.len();
         let percent = is_newest.then(|| percent_full(rows, wal));
         sheet(&mut out, file, percent, frame);
-        for (position, column) in own.iter().enumerate() {
-            let cell = frame.shrink_x(theme.gap).column(position, columns);
+        let mut line = frame.shrink_x(theme.gap);
+        let pitch = line.width() / columns as i32;
+        // entries with words share the room that the file doesn't use yet
+        let has_words =
+            |column: &Column| file.entry(column).is_some_and(|(it, _)| is_wordy(&it.label));
+        let spare = pitch * columns.saturating_sub(own.len()) as i32;
+        let extra = spare / own.iter().filter(|it| has_words(it)).count().max(1) as i32;
+        let extra = extra.min(theme.px(WORDS_PITCH) - pitch).max(0);
+        for column in &own {
+            let cell = line.take_left(pitch + if has_words(column) { extra } else { 0 });
             entry(&mut out, rows, file, column, cell);
             placed.push((*column, cell));
         }
@@ -180,6 +187,10 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
         &[(CloseUpLayer::First, ""), (CloseUpLayer::Records, source.words.closeup.records)],
     );
     out.result
+}
+
+fn is_wordy(label: &Label) -> bool {
+    !label.purpose.is_internal() && label.value.as_ref().and_then(|it| Text::face(it)).is_none()
 }
 
 fn percent_full(rows: &Rows, wal: &Wal) -> u64 {

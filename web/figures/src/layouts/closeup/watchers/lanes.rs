@@ -122,6 +122,11 @@ pub(super) fn draw(source: &PartSource, disks: &mut Disks) -> (Rows, CloseUp) {
             client(&mut out, own, &frames, line);
         }
         notes(&mut out, &rows, &lanes, &block, &frames);
+        if let Some(stem) = lanes.iter().map(|lane| scale.start_of(lane.cursor.next)).min() {
+            let right = stem.min(frames.buffer.left - theme.margin) - theme.padding;
+            let name = Text::note(out.words.closeup.watchers_heading).bold();
+            out.add(out.label("watchers", [name], Rect { right, ..frames.headings }, Anchor::End));
+        }
     }
     super::links(&mut out, CloseUpLayer::First);
     let close_up = out.result;
@@ -227,10 +232,12 @@ fn flag(
             .label_word(label, theme.px(FIGURE))
             .with_glyph_size(theme.line_height + theme.stroke)
     });
-    let state = group.clone() + held.filter(Text::is_pictorial).unwrap_or_default();
+    let held = held.filter(Text::is_pictorial);
+    let holds = held.clone().map(|it| group.clone() + Text::words(out.words.closeup.holds) + it);
+    let state = group.clone() + held.unwrap_or_default();
     let keyed = (!is_obvious)
         .then(|| Text::literal(last_segment(&cursor.key)) + Text::literal("·") + state.clone());
-    let wordings = keyed.into_iter().chain([state, group]).collect();
+    let wordings = keyed.into_iter().chain(holds).chain([state, group]).collect();
     let flag =
         Flag::of_watcher(&out.painter, block.member, cursor, false, None).with_wordings(wordings);
 

@@ -175,14 +175,14 @@ async fn figures_of_close_ups() -> Answer {
     lead(&browser, &site, 3, 7).await?;
     run(&browser, FIFTY_SEGMENTS).await?;
     browser.act("location.hash = 'inside=n1.wal'").await?;
-    browser.sees(".scene text", "50").await?;
+    browser.until("document.querySelector('h1').textContent.match(/(\\d+) segments/)?.[1] >= 50").await?;
     println!("close_up_open_50_segments: {:.0} ms", slowest_close_up(&browser).await?);
     Ok(())
 }
 
-/// Each of these puts fills a segment.
+/// About every other of these puts begins a segment.
 const FIFTY_SEGMENTS: &str = "cluster 3 --seed=7 --segment-size-bytes=16000; run until leader; run 1s; \
-    load 50/s put --keys=1 --size=16000 --for=1s --clients=1; put k7 cat; run 300ms";
+    load 50/s put --keys=1 --size=16000 --for=1600ms --clients=1; put k7 cat; run 300ms";
 
 async fn slowest_close_up(browser: &Browser) -> Answer<f64> {
     let mut slowest_ms: f64 = 0.0;

@@ -175,7 +175,7 @@ async fn figures_of_close_ups() -> Answer {
     lead(&browser, &site, 3, 7).await?;
     run(&browser, FIFTY_SEGMENTS).await?;
     browser.act("location.hash = 'inside=n1.wal'").await?;
-    browser.until("document.querySelector('h1').textContent.match(/(\\d+) segments/)?.[1] >= 50").await?;
+    browser.sees(".scene", "segment 50").await?;
     println!("close_up_open_50_segments: {:.0} ms", slowest_close_up(&browser).await?);
     Ok(())
 }

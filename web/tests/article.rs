@@ -8,7 +8,7 @@ use account::{
 use engine::lab::lesson::{LessonKind, Piece, play};
 use figures::{Picture, read::disks::Disks, scene::Theme};
 use model::{
-    present::{caption::Caption, figure::FigurePlan, pictures::highlight::Highlight},
+    present::{caption::Caption, figure::FigurePlan, highlight::Highlight},
     state::{
         State,
         lesson::{figure::FigureRun, session::Phase},

@@ -107,7 +107,7 @@ pub fn scene(state: &State) -> Option<Scene> {
     spotlight::add(
         words,
         &mut scene,
-        &model::present::pictures::highlight::Highlight::of_step(state)?,
+        &model::present::highlight::Highlight::of_step(state)?,
         timeline.world(),
     );
     Some(scene)

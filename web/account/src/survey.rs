@@ -281,3 +281,9 @@ pub fn key_of(request: &Request) -> Option<Bytes> {
         _ => None,
     }
 }
+
+/// Returns the member whose store stands for the cluster's: the leader, unless another one is ahead.
+pub fn shown_member(world: &World) -> Option<(&Machine, &EtcdServer)> {
+    let servers = world.machines().filter_map(|it| Some((it, it.server.as_ref()?)));
+    servers.max_by_key(|(_, it)| (it.store().revision(), it.term(), it.is_leader()))
+}

@@ -101,6 +101,8 @@ pub struct Section<'a> {
     /// A store says the version of each put.
     pub has_versions: bool,
     pub client_names: &'a [(ClientId, String)],
+    /// The name of what stands between the clients and etcd, and a note on it.
+    pub band: Option<&'a (String, String)>,
     /// The term that gets the first colour. Earlier terms share it.
     pub first_term: Option<Term>,
 }

@@ -1,18 +1,15 @@
 //! The picture of any level without its controls, in any size: for paper, a slide or a GIF.
 
-use crate::views::pictures::{inside, lanes, programs::ProgramsPicture, stage::picture_with};
+use crate::views::pictures::{inside, programs, stage::picture_with};
 use account::{Part, cluster};
 use figures::{
-    layouts::closeup::CloseUp,
+    layouts::{closeup::CloseUp, lanes, programs::ProgramsPicture},
     options::Options,
     read::disks::Disks,
     scene::{Scene, Theme},
 };
 use model::{
-    present::{
-        pictures::{lanes::LanesView, programs::history::ClientHistory},
-        stage,
-    },
+    present::stage,
     state::{
         State,
         ui::{Room, level::Level},
@@ -24,35 +21,29 @@ use model::{
 pub struct FigurePainter {
     pub words: Words,
     pub theme: Theme,
-    record_id: u32,
     disks: Disks,
-    clients: ClientHistory,
 }
 
 impl FigurePainter {
     pub fn new(words: Words, theme: Theme) -> FigurePainter {
-        let (disks, clients) = Default::default();
-        FigurePainter { words, theme, record_id: 0, disks, clients }
+        FigurePainter { words, theme, disks: Disks::default() }
     }
 
     /// Returns the scene of the open level, or `None` for a tool.
     pub fn scene(&mut self, state: &State, size: (i32, i32)) -> Option<Scene> {
         let State { lab, ui, .. } = state;
         let (words, theme, timeline) = (self.words, self.theme, lab.timeline());
-        self.forget_other_recording(state);
 
         match ui.level {
             Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
                 Some(self.members(state, size))
             }
             Level::Lanes => {
-                let view = LanesView::on_stage(state);
-                Some(lanes::scene(words, theme, &view, &cluster::frame(timeline), size))
+                let view = stage::lanes(state);
+                Some(lanes::scene(words.pictures(), theme, &view, &cluster::frame(timeline), size))
             }
             Level::Part(part) => Some(self.close_up(state, part, size)?.scene),
-            Level::Programs => {
-                Some(ProgramsPicture::new(words, theme, state, &mut self.clients, size).scene)
-            }
+            Level::Programs => Some(self.programs(state, size)?.scene),
             Level::Tool(_) => None,
         }
     }
@@ -70,20 +61,16 @@ impl FigurePainter {
         inside::close_up(state, &frame, part, size, &options, &mut self.disks)
     }
 
+    pub fn programs(&mut self, state: &State, size: (i32, i32)) -> Option<ProgramsPicture> {
+        let (frame, options) = (cluster::frame(state.lab.timeline()), self.options(state, size));
+        programs::picture(self.words, state, &frame, size, &options, &mut self.disks)
+    }
+
     fn options<'a>(&self, state: &'a State, (width, height): (i32, i32)) -> Options<'a> {
         let (figure, room) = (stage::figure(state), Room::new(width as u32, height as u32));
         Options {
             handles: None,
             ..stage::options(self.words.pictures(), self.theme, state, &figure, room)
-        }
-    }
-
-    fn forget_other_recording(&mut self, State { lab, .. }: &State) {
-        if self.record_id != lab.record_id {
-            *self = FigurePainter {
-                record_id: lab.record_id,
-                ..FigurePainter::new(self.words, self.theme)
-            };
         }
     }
 }

@@ -15,7 +15,7 @@ use figures::{
 };
 use model::{
     present::{
-        pictures::offers::{
+        offers::{
             OfferKind::{self, *},
             offers,
         },

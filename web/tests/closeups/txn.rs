@@ -15,7 +15,7 @@ use engine::{
 };
 use figures::{gesture::Verb, options::Choice, read::closeup::txn::Txn};
 use model::{
-    present::pictures::offers::OfferKind,
+    present::offers::OfferKind,
     state::{
         lab::composer::{Composer, Condition},
         msg::Msg,

@@ -127,6 +127,8 @@ impl Draft {
             self.show = View::parse(text)?;
         } else if let Some(text) = line.strip_prefix("picture view: ") {
             self.views[usize::from(is_result)] = Some(View::parse(text)?);
+        } else if line == "picture: none" {
+            step.is_text_only = true;
         } else if line == "picture: here" {
             step.paragraphs_above.get_or_insert(step.text.len());
         } else {

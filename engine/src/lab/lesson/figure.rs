@@ -135,10 +135,14 @@ pub enum CloseUpLayer {
     Branches,
     /// The heap that says which lease expires next.
     Heap,
+    /// The time that a lease has had left, above the life of its key.
+    Lifetime,
+    /// What each program has believed over time.
+    Beliefs,
 }
 
 impl CloseUpLayer {
-    const NAMED: [(&str, CloseUpLayer); 11] = [
+    const NAMED: [(&str, CloseUpLayer); 13] = [
         ("records", CloseUpLayer::Records),
         ("bytes", CloseUpLayer::Bytes),
         ("tree", CloseUpLayer::Tree),
@@ -150,6 +154,8 @@ impl CloseUpLayer {
         ("ready", CloseUpLayer::Ready),
         ("branches", CloseUpLayer::Branches),
         ("heap", CloseUpLayer::Heap),
+        ("lifetime", CloseUpLayer::Lifetime),
+        ("beliefs", CloseUpLayer::Beliefs),
     ];
 
     fn parse(word: &str) -> Result<CloseUpLayer, Wrong> {

@@ -105,7 +105,8 @@ impl Lesson {
             step.paragraphs().chain(sentences.map(|sentence| &sentence.text))
         });
         let pieces = of_steps.chain(&self.intro).flatten();
-        pieces.filter_map(|piece| pick!(piece, Piece::Term { of, .. } => of.as_str())).collect()
+        let all = pieces.filter_map(|piece| pick!(piece, Piece::Term { of, .. } => of.as_str()));
+        all.filter(|of| !of.starts_with(LESSON_LINK)).collect()
     }
 }
 
@@ -149,6 +150,8 @@ pub struct Step {
     pub text: Vec<Paragraph>,
     /// With `picture: here`, how many of those paragraphs stand above the figure.
     pub paragraphs_above: Option<usize>,
+    /// With `picture: none`, an article only has its text.
+    pub is_text_only: bool,
     /// Commands that lead to this step. One that begins with `@` has its time; [`play::run`] runs both kinds.
     pub lab: Vec<String>,
     /// The figure with which the step opens.
@@ -297,6 +300,9 @@ impl Piece {
         }
     }
 }
+
+/// A term that begins with this is a link to another lesson: `{the lesson on locks|#lesson=17-lock}`.
+pub const LESSON_LINK: &str = "#lesson=";
 
 /// A question that the reader answers before something happens.
 #[derive(Clone, Default, PartialEq, Debug)]

@@ -3,7 +3,7 @@
 use super::{Step, StepKind};
 use crate::decisions::member::of_server;
 use engine::{
-    base::{Bytes, MachineId, Time},
+    base::{Bytes, MachineId, Term, Time},
     etcd::{
         lease::{self, LeaseId, Lessor},
         mvcc, server,
@@ -26,11 +26,14 @@ pub struct LeaseLog {
     leases: BTreeMap<LeaseId, LeaseRecord>,
     /// Those of all members, oldest first.
     pub revocations: Vec<Revocation>,
+    /// The term in which each member was last elected.
+    terms: BTreeMap<MachineId, Term>,
 }
 
 /// The time in which one member counts the leases down.
 pub struct Primary {
     pub member: MachineId,
+    pub term: Term,
     pub start: MomentId,
     pub end: Option<MomentId>,
     promoted: OnceCell<Option<(Lessor, Time)>>,
@@ -62,6 +65,11 @@ pub struct Revocation {
 
 impl LeaseLog {
     pub(super) fn read(&mut self, id: MomentId, moment: &Moment, steps: &[Step]) {
+        for step in steps {
+            if let StepKind::Elected { term, .. } = step.kind {
+                self.terms.insert(step.member, term);
+            }
+        }
         let deleted = LazyCell::new(|| deleted_keys(moment));
         for trace in &moment.traces {
             if let Some(server::Trace::Lease(decision)) = of_server(trace) {
@@ -102,6 +110,7 @@ impl LeaseLog {
                 self.demote(moment, member);
                 self.primaries.push(Primary {
                     member,
+                    term: self.terms.get(&member).copied().unwrap_or_default(),
                     start: moment,
                     end: None,
                     promoted: OnceCell::new(),

@@ -7,7 +7,7 @@ use e2e::{
     level::{PARTS, member, show, tap},
     words::{EN, fixed_part},
 };
-use model::present::pictures::offers::OfferKind;
+use model::present::offers::OfferKind;
 use serde_json::json;
 
 async fn until_text(browser: &Browser, selector: &str, text: &str) -> Answer {

@@ -37,7 +37,8 @@ async fn a_write_is_followed_on_the_map_of_the_member() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn segments_can_be_inspected_and_power_can_fail_before_a_sync() -> Answer {
     let (_site, browser) = led(3, 7).await?;
-    run(&browser, "cluster 3 --seed=7 --segment-size-bytes=2000 --snapshot-count=20").await?;
+    run(&browser, "cluster 3 --seed=7 --segment-size-bytes=2000 --snapshot-count=20 --max-wals=3")
+        .await?;
     run(&browser, "run until leader").await?;
     run(&browser, "load 20/s put --for=4s").await?;
     run(&browser, "run 5s").await?;

@@ -3,8 +3,10 @@
 pub mod closeup;
 mod hints;
 pub mod inside;
+pub mod lanes;
 pub mod members;
 pub mod modules;
+pub mod programs;
 pub mod ring;
 pub mod roles;
 pub mod rows;

@@ -1,7 +1,9 @@
 //! What's on the disks of members that aren't running. Reading one takes time, so it's kept while the member is down. So is what
-//! a member has dropped from its log, which only an earlier world knows.
+//! a member has dropped from its log, and what the clients have done, which only earlier worlds know.
 
-use super::{closeup::wal_index::WalIndex, log::dropped::Dropped};
+use super::{
+    closeup::wal_index::WalIndex, log::dropped::Dropped, programs::history::ClientHistory,
+};
 use account::survey::has_story;
 use engine::{
     base::{MachineId, SmallMap},
@@ -41,6 +43,7 @@ pub struct Disks {
     record_id: u32,
     /// It checks by itself how much of it still holds.
     pub wal: WalIndex,
+    pub clients: ClientHistory,
     known: SmallMap<MachineId, (MomentId, Rc<Stopped>)>,
     dropped: SmallMap<MachineId, (MomentId, Option<Dropped>)>,
 }
@@ -51,6 +54,7 @@ impl Disks {
         if std::mem::replace(&mut self.record_id, record_id) != record_id {
             self.known.clear();
             self.dropped.clear();
+            self.clients = ClientHistory::default();
         }
         self
     }

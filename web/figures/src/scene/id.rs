@@ -300,7 +300,6 @@ pub enum StorePart {
     Stem(Option<WatcherId>),
     /// The line of any other flag.
     StemOf(Box<ElementKind>),
-    Footnote,
 }
 
 impl StorePart {
@@ -314,7 +313,7 @@ impl StorePart {
             Card | Behind(_) => Layer::Ground,
             Wall | Stem(_) | StemOf(_) => Layer::Ways,
             Icon | Name | Others | WallName | Removed(_) | Note(_) | Track(_) | Watcher(_)
-            | Reader | Footnote => Layer::Elements,
+            | Reader => Layer::Elements,
             Level(_) => Layer::Badges,
         }
     }

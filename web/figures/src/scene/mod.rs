@@ -15,6 +15,7 @@ mod shape;
 mod style;
 mod text;
 mod theme;
+mod time_scale;
 mod transition;
 
 use crate::text::measure::text_width;
@@ -33,6 +34,7 @@ use std::ops::RangeInclusive;
 pub use style::{Anchor, Font, Hue, Style, Tone, term_class};
 pub use text::Text;
 pub use theme::{Em, MeasureText, TYPE_SIZE, Theme};
+pub use time_scale::{TimeScale, Window};
 pub use transition::{Pace, Transition};
 
 /// The size of a message that stands still beside a text.
@@ -54,6 +56,17 @@ impl Scene {
             && element.aliases.is_empty();
         if !is_blank {
             self.elements.push(element);
+        }
+    }
+
+    /// Adds another drawing of something that may be in the scene already. Its elements get identities of their own.
+    pub fn add_copy(&mut self, name: &str, copy: Scene) {
+        for element in copy.elements {
+            let (layer, name) = (element.id.kind.layer(), format!("{name} {}", element.id));
+            self.add(Element {
+                id: ElementKind::Detail { layer, name, nth: 0 }.shared(),
+                ..element
+            });
         }
     }
 

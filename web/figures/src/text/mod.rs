@@ -10,11 +10,14 @@ pub mod words;
 
 pub use answer::answer_text;
 pub use en::Groups;
-use engine::base::MachineId;
+use engine::base::{MachineId, ToText};
 pub use format::{Exact, Span, elapsed, grouped, latency, size, span};
 
 /// The pictures' words in one language.
 pub type Words = &'static Groups;
+
+/// Says a text of the engine in the language of the words.
+pub type Translate<'a> = &'a dyn Fn(&dyn ToText) -> String;
 
 /// Joins names for a sentence: `n1, n2 and n5`.
 pub fn names(words: &Groups, members: &[MachineId]) -> String {

@@ -29,7 +29,11 @@ impl FreeSpace {
     }
 
     pub fn is_free(&self, rect: Rect) -> bool {
-        self.bounds.contains_rect(rect) && !self.taken.iter().any(|taken| taken.intersects(rect))
+        self.bounds.contains_rect(rect) && !self.is_taken(rect)
+    }
+
+    pub fn is_taken(&self, rect: Rect) -> bool {
+        self.taken.iter().any(|taken| taken.intersects(rect))
     }
 
     pub fn reserve(&mut self, rect: Rect) {

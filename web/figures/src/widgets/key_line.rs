@@ -5,11 +5,11 @@
 //! ( cat  dog  × ) ( … ×)( owl >
 //! ```
 
-use super::Painter;
+use super::{Painter, whole_or_cut};
 use crate::{
     read::{
         Piece, Row,
-        entry::label::Label,
+        entry::label::{self, Label},
         store::{COUNTED, Change, Fold, Generation, History},
     },
     scene::{
@@ -93,7 +93,7 @@ impl KeyLine<'_> {
             let Some(column) = self.scale.around(*revision, band) else { continue };
             let id = self.id(ElementKind::Store(StorePart::Removed(*revision)));
             let ghost = match &label.value {
-                Some(value) => self.value(painter, id, value, column, column),
+                Some(value) => value_mark(painter, id, (key, value), column, column),
                 None => tombstone(painter, id, column),
             };
             let classes = format!("{} removed", ghost.classes);
@@ -151,16 +151,16 @@ impl KeyLine<'_> {
             (Change::Put(_), _) if self.marks == Marks::Revisions => {
                 revision(painter, id, piece.to, column)
             }
-            (Change::Put(value), _) => self.value(painter, id, value, column, stretch),
+            (Change::Put(value), _) => value_mark(painter, id, (key, value), column, stretch),
             (Change::Tombstone, _) => tombstone(painter, id, column),
             (Change::Folded(fold), Some(value)) => {
                 if fold.tombstones > 0 {
                     scene.add(self.fold(painter, *piece, *fold, ended));
                 }
-                self.value(
+                value_mark(
                     painter,
                     self.id(ElementKind::Value(key.clone())),
-                    value,
+                    (key, value),
                     column,
                     stretch,
                 )
@@ -193,35 +193,6 @@ impl KeyLine<'_> {
         } else {
             Beat::Apply
         }));
-    }
-
-    /// Returns a value in the middle of its column, or from the start of that if it needs its stretch.
-    fn value(
-        &self,
-        painter: &Painter,
-        id: Id,
-        value: &Bytes,
-        column: Rect,
-        stretch: Rect,
-    ) -> Element {
-        let (theme, key) = (&painter.theme, &self.history.key);
-        let disc = column.height().min(column.width());
-        let side = (disc * 5 / 6).min(theme.px(MAX_FACE));
-        let wordings = painter.value_wordings(key, value).map(|it| it.with_glyph_size(side).bold());
-        let text = theme.fit(wordings, (stretch.width() - theme.padding).max(side));
-
-        let (width, height) = if text.is_pictorial() {
-            let disc = disc.min(side * 6 / 5);
-            (disc, disc)
-        } else {
-            (
-                (theme.width(&text) + 2 * theme.padding).min(stretch.width()),
-                column.height().min(theme.tile_height),
-            )
-        };
-        let rect = column.align(width, height, Anchor::Middle).clamp_x(stretch);
-        let tile = theme.tile(id, &[text], Style::Clear, rect).shape(Shape::Round);
-        tile.aliases(Label::of_put(key, Some(value)).aliases())
     }
 
     /// Returns "…", with a cross if the fold has deletes, and their number if it has several.
@@ -260,7 +231,40 @@ impl KeyLine<'_> {
     }
 }
 
-fn tombstone(painter: &Painter, id: Id, column: Rect) -> Element {
+/// Returns a value in the middle of its column, or from the start of that if it needs its stretch.
+pub(super) fn value_mark(
+    painter: &Painter,
+    id: Id,
+    (key, value): (&Bytes, &Bytes),
+    column: Rect,
+    stretch: Rect,
+) -> Element {
+    let theme = &painter.theme;
+    let disc = column.height().min(column.width());
+    let side = (disc * 5 / 6).min(theme.px(MAX_FACE));
+    let mut wordings = Vec::from_iter(painter.value_wordings(key, value));
+    // a copy or an earlier value may be in no store that the picture has
+    if wordings.is_empty() {
+        wordings.extend(whole_or_cut(&label::value(value)));
+    }
+    let wordings = wordings.into_iter().map(|it| it.with_glyph_size(side).bold());
+    let text = theme.fit(wordings, (stretch.width() - theme.padding).max(side));
+
+    let (width, height) = if text.is_pictorial() {
+        let disc = disc.min(side * 6 / 5);
+        (disc, disc)
+    } else {
+        (
+            (theme.width(&text) + 2 * theme.padding).min(stretch.width()),
+            column.height().min(theme.tile_height),
+        )
+    };
+    let rect = column.align(width, height, Anchor::Middle).clamp_x(stretch);
+    let tile = theme.tile(id, &[text], Style::Clear, rect).shape(Shape::Round);
+    tile.aliases(Label::of_put(key, Some(value)).aliases())
+}
+
+pub(super) fn tombstone(painter: &Painter, id: Id, column: Rect) -> Element {
     let side = (column.height().min(column.width()) * 2 / 5).min(painter.theme.line_height);
     let cross = Element::new(id, Rect::square(column.center(), side), Shape::Cross, Style::Line);
     let class = if side >= painter.theme.margin { "tombstone" } else { "" };
@@ -322,4 +326,18 @@ pub fn origin_of_revision(row: &Row, revision: i64) -> Origin {
     let id =
         entry.map(|it| ElementKind::Entry { index: it.index, term: it.term }.of(row.member.id));
     id.map_or(Origin::InPlace, Origin::Copy)
+}
+
+/// Returns what stands for a key's value outside its band.
+pub fn value_or_tombstone(
+    painter: &Painter,
+    id: Id,
+    key: &Bytes,
+    value: Option<&Bytes>,
+    frame: Rect,
+) -> Element {
+    match value {
+        Some(value) => value_mark(painter, id, (key, value), frame, frame),
+        None => tombstone(painter, id, frame),
+    }
 }

@@ -72,7 +72,12 @@ impl LeaseGauge<'_> {
     }
 
     /// Draws the bar from the start of a line, and its time after that.
-    pub fn draw(&self, painter: &Painter, scene: &mut Scene, mut line: Rect) {
+    pub fn draw(&self, painter: &Painter, scene: &mut Scene, line: Rect) {
+        self.draw_up_to(painter, scene, line, painter.theme.px(MAX_BAR_WIDTH));
+    }
+
+    /// Draws it with a bar of at most this width.
+    pub fn draw_up_to(&self, painter: &Painter, scene: &mut Scene, mut line: Rect, most: i32) {
         let (theme, &LeaseGauge { member, lease, key, .. }) = (&painter.theme, self);
         let id = match key {
             Some(key) => HandleId::Clock(lease.id, key.clone()).of(member),
@@ -93,7 +98,7 @@ impl LeaseGauge<'_> {
 
         let text =
             theme.fit(self.wordings(painter), line.width() - theme.px(MIN_BAR_WIDTH) - theme.gap);
-        let width = (line.width() - theme.width(&text) - theme.gap).min(theme.px(MAX_BAR_WIDTH));
+        let width = (line.width() - theme.width(&text) - theme.gap).min(most);
         let ids = match key {
             Some(key) => [StorePart::Track(key.clone()), StorePart::Level(key.clone())]
                 .map(|it| it.of(member)),

@@ -249,6 +249,21 @@ impl Painter<'_> {
         )
     }
 
+    /// Returns the same for a row, which lies below all lines. A member that is down only has its disk.
+    pub fn row_card(&self, view: &MemberView, rect: Rect) -> [Element; 2] {
+        let mut grounds = self.raised_card(view.id, rect);
+        for (nth, (ground, when_down)) in
+            grounds.iter_mut().zip([Style::Clear, Style::Disk]).enumerate()
+        {
+            ground.id.kind = detail_id(Layer::Ground, "card", nth);
+            ground.shape = Shape::Box((rect.height() / 4).min(self.theme.line_height));
+            if view.is_down() {
+                ground.style = when_down;
+            }
+        }
+        grounds
+    }
+
     /// Returns the words for an alarm, a slow disk, a wrong clock, and a release that differs.
     pub fn troubles(&self, row: &Row) -> impl Iterator<Item = (Text, Hue)> {
         let (text, view) = (&self.words.rows, &row.member);

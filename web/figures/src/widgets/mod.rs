@@ -32,6 +32,8 @@ mod request;
 pub mod sample;
 pub mod store;
 mod tally;
+mod time_axis;
+mod timed_key;
 mod wording;
 
 use crate::{
@@ -49,12 +51,14 @@ pub use flag::{Flag, last_segment};
 pub use floors::Floors;
 pub use free_space::FreeSpace;
 pub use key_block::KeyBlock;
-pub use key_line::{KeyLine, Marks, Wall, origin_of_revision};
+pub use key_line::{KeyLine, Marks, Wall, origin_of_revision, value_or_tombstone};
 pub use lease::{Bar, LeaseGauge};
 pub use log::{Faces, Log};
 pub use member::Member;
 pub use message::Message;
 pub use tally::TallyBox;
+pub use time_axis::TimeAxis;
+pub use timed_key::KeyOverTime;
 pub use wording::{answer_or_face, whole_or_cut};
 
 /// What every widget needs.

@@ -1,7 +1,7 @@
 //! What the page shows, as plain values made from a world. Here, "present" is the verb.
 //!
-//! `cluster` makes a `Frame`, which is the cluster at one moment. `headline` chooses the sentence
-//! above the picture, and `pictures` and `tools` have the values of those views. `deck` makes a
+//! `stage` says what the picture is to draw, `headline` chooses the sentence above it, and `tools`
+//! has the values of those views. `deck` makes a
 //! demo's slides from a run, and `search` ranks the course for a question.
 
 pub mod branches;
@@ -11,10 +11,12 @@ pub mod deck;
 pub mod experiment;
 pub mod figure;
 pub mod headline;
+pub mod highlight;
 pub mod last_command;
 pub mod menus;
-pub mod pictures;
+pub mod offers;
 pub mod prepared;
+pub mod programs;
 pub mod quote;
 pub mod requests;
 pub mod restore;

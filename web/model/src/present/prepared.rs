@@ -1,6 +1,6 @@
 //! Something that one click does. Menus, suggestions and close-ups each choose theirs, and all return this type.
 
-use super::{experiment::Experiment, menus::ClusterAction, pictures::offers::OfferKind};
+use super::{experiment::Experiment, menus::ClusterAction, offers::OfferKind};
 use crate::state::{
     lab::experiment::Shortcut,
     msg::{GestureMsg, Msg},

@@ -3,6 +3,7 @@
 use super::compaction::Preview;
 use crate::state::{
     State,
+    lab::Lab,
     lesson::session::{LessonSession, Phase},
     mode::Narrator,
     ui::{Room, level::Level, options::Options as UiOptions},
@@ -16,6 +17,10 @@ use figures::{
     gesture::Verb,
     omitted::{Diagram, Omitted},
     options::{Choice, HandleOptions, HandleVisibility, Opened, Options, Section, Selection},
+    read::{
+        entry::short_names::ShortNames,
+        lanes::{LanesView, Recording},
+    },
     scene::{Point, Theme},
     text::Words,
 };
@@ -25,6 +30,18 @@ const MAX_SLIDE_TYPE_SIZE: i32 = 16;
 
 pub fn account<'a>(state: &'a State, frame: &'a Frame) -> Account<'a> {
     Account { timeline: state.lab.timeline(), frame, playhead: Some(state.lab.playhead()) }
+}
+
+pub fn recording(lab: &Lab) -> Recording<'_> {
+    let (timeline, spans, playhead) = (lab.timeline(), lab.spans(), lab.playhead());
+    Recording { timeline, spans, playhead, is_playing: lab.clock.playback.playing }
+}
+
+/// Returns the lanes as the open lesson draws them, if there's one.
+pub fn lanes(state: &State) -> LanesView<'_> {
+    let clients = state.guide.director().map_or(&[][..], |it| &it.lesson.client_names);
+    let view = LanesView::new(recording(&state.lab), &state.ui.lanes.choice());
+    LanesView { names: ShortNames::default().with_clients(clients), ..view }.without(omitted(state))
 }
 
 /// Returns what the stage draws. A view that the reader has chosen shows everything.
@@ -217,6 +234,7 @@ fn section(state: &State, view: View) -> Section<'_> {
         proven: session.proven(),
         has_versions: choices.any(|choice| matches!(choice.clause, Clause::Version { .. })),
         client_names: &session.lesson.client_names,
+        band: session.lesson.band.as_ref(),
         first_term: session.lesson.first_colored_term,
         ..Section::default()
     }

@@ -1,9 +1,7 @@
 //! What the tools of the lanes do, and when the visitor's choices there end.
 
-use super::{
-    State,
-    ui::lanes::{LanesMsg, Scope},
-};
+use super::{State, ui::lanes::LanesMsg};
+use figures::read::lanes::Scope;
 
 impl State {
     pub(super) fn change_lanes(&mut self, msg: LanesMsg) {

@@ -16,6 +16,7 @@ use super::{
     ui::{Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options},
 };
 use account::Part;
+use engine::lab::lesson::CloseUpLayer;
 use engine::{
     base::{MachineId, Time},
     lab::{insight::rehearsal::Setup, lesson::Lesson, script::Command},
@@ -217,6 +218,8 @@ pub enum GestureMsg {
     Picture(Gesture),
     /// Opens a close-up at something in it.
     Choose(Part, Choice),
+    /// Opens the other figure of programs.
+    OpenLayer(CloseUpLayer),
     /// Commands that run at once, and then a line that plays step by step.
     Script {
         setup: String,

@@ -1,7 +1,7 @@
 //! The labels of prepared commands.
 
 use super::Words;
-use crate::present::pictures::offers::OfferKind;
+use crate::present::offers::OfferKind;
 use crate::{
     present::{menus::ClusterAction, prepared::Label},
     state::lab::experiment::Shortcut,

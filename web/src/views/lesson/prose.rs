@@ -8,7 +8,7 @@ use engine::{
     base::MachineId,
     etcd::etcdctl::parse::value::node,
     lab::{
-        lesson::{Paragraph, Piece},
+        lesson::{LESSON_LINK, Paragraph, Piece},
         script::syntax::parse::parse_for_any,
     },
 };
@@ -147,6 +147,10 @@ impl<'a> Prose<'a> {
             return member;
         }
         let Some(on) = self.on else { return html! { <b>{ text }</b> } };
+
+        if of.starts_with(LESSON_LINK) {
+            return html! { <a href={of.to_string()}>{ text }</a> };
+        }
 
         let (msg, class) = match node(of) {
             Ok(member) => (Msg::Select(Selection::Member(member)), "member-term"),

@@ -17,8 +17,7 @@ use crate::{
             inside::{self, Tables, view::Heading},
             lanes, menus,
             pace::Pacer,
-            programs::{self, ProgramsPicture},
-            stage,
+            programs, stage,
         },
         story,
         terminal::{Card, CardProps, Completion, RequestList, Terminals, TerminalsProps},
@@ -31,7 +30,7 @@ use figures::{gesture::Verb, read::disks::Disks};
 use model::{
     present::{
         self,
-        pictures::offers::offers,
+        offers::offers,
         prepared::PreparedCommand,
         requests::{List, Page, Requests},
         tools::{
@@ -334,14 +333,29 @@ impl Slots {
         if width == 0 {
             return;
         }
-        let (history, size) = (&mut self.read(&state.lab).clients, (width as i32, height as i32));
-        let picture = ProgramsPicture::new(words, measure::theme(), state, history, size);
+        let options = model::present::stage::options(
+            words.pictures(),
+            measure::theme(),
+            state,
+            &model::present::stage::figure(state),
+            state.ui.stage,
+        );
+        let size = (width as i32, height as i32);
+        let Some(picture) = programs::picture(
+            words,
+            state,
+            &view.frame,
+            size,
+            &options,
+            &mut self.disks.borrow_mut(),
+        ) else {
+            return;
+        };
 
         parts.headline = html! { <h1>{ programs::answer(words, &picture.view) }</h1> };
         parts.about = words.programs.about.into();
         if mode.invites_play() && !mode.step.has_task {
-            parts.column =
-                programs::offers(words, state.lab.timeline().world(), &picture.view, &self.on);
+            parts.column = programs::offers(words, state, &picture.view, &self.on);
         }
         parts.stage =
             programs::stage(words, state, picture, &mut self.pacer.borrow_mut(), &self.on);

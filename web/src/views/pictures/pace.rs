@@ -14,7 +14,7 @@ use figures::{
     scene::{Element, ElementKind, Flight, Inner, Pace, Rect, Scene},
 };
 use model::{
-    present::{headline::Subject, pictures::highlight::Highlight},
+    present::{headline::Subject, highlight::Highlight},
     state::{
         State,
         lab::Lab,

@@ -19,7 +19,7 @@ use model::{
             Subject,
             watcher::{Watcher, WatcherState},
         },
-        pictures::highlight::Highlight,
+        highlight::Highlight,
     },
     stable_sort::Order,
     text::Words,

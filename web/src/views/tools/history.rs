@@ -1,15 +1,14 @@
 //! The History panel: the verdict on one key, above its operations as lanes.
 
 use super::{PanelProps, Seen, command_button, inspector::select};
-use crate::{
-    browser::measure,
-    ui::translatable,
-    views::pictures::{lanes::history, player::Player},
-};
+use crate::{browser::measure, ui::translatable, views::pictures::player::Player};
 use engine::sim::history::brief;
-use figures::scene::Id;
+use figures::{
+    layouts::lanes::history,
+    read::history::{HistoryView, Overall},
+    scene::Id,
+};
 use model::{
-    present::tools::history::{HistoryView, Overall},
     state::{msg::Msg, ui::options::Options},
     text::Words,
 };
@@ -64,7 +63,9 @@ pub fn figure(words: Words, view: Rc<HistoryView>, size: (i32, i32), on: &Callba
     if view.rows.is_empty() {
         return Html::default();
     }
-    let scene = Rc::new(history::scene(words, measure::theme(), &view, size));
+    let scene = Rc::new(history::scene(words.pictures(), measure::theme(), &view, size, &|text| {
+        words.engine(text)
+    }));
     let follow = on.filter_reform(move |id: Id| {
         let nth = (0..view.rows.len()).find(|nth| history::operation_id(*nth) == id)?;
         Some(Msg::Follow(view.rows[nth].moment))

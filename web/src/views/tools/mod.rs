@@ -36,13 +36,13 @@ use engine::{
     lab::script::study::Study,
     sim::{Machine, MomentId, timeline::Timeline},
 };
+use figures::read::history::HistoryView;
 pub use inspector::{Inspector, InspectorProps, begun};
 use inspector::{breakpoint_button, command_button, window};
 use model::{
     present::tools::{
         alerts::AlertsView,
         because::Because,
-        history::HistoryView,
         inspect::Read,
         journal::JournalView,
         metrics::MetricsView,

@@ -6,7 +6,7 @@
 //! 1. Name it in `web/account/src/part.rs`, and for lessons in `engine/src/lab/lesson/view.rs`.
 //! 2. Read its values in `web/figures/src/read/closeup/`, and write its picture and its one-line
 //!    answer in this folder.
-//! 3. Add its buttons to `web/model/src/present/pictures/offers.rs`, its tables to
+//! 3. Add its buttons to `web/model/src/present/offers.rs`, its tables to
 //!    `web/src/views/pictures/inside/`, and its tests to `web/tests/closeups/`.
 
 mod builder;
@@ -88,10 +88,10 @@ pub fn draw(
     let mut close_up = match (part, source.machine.server.as_ref()) {
         (Part::Wal, _) => wal::draw(source, disks).1,
         (Part::Database, _) => database::draw(source, disks),
+        (Part::Leases, _) => leases::draw(source, disks),
         (Part::Raft, Some(server)) => raft::draw(source, server, disks),
         (Part::KeyIndex, Some(server)) => key_index::draw(source, server.store(), disks),
         (Part::Watchers, Some(server)) => watchers::draw(source, server, disks).1,
-        (Part::Leases, Some(server)) => leases::draw(source, server),
         (Part::Txn, Some(server)) => txn::draw(source, server, disks),
         (_, None) => source.draw_crashed(part),
     };

@@ -31,10 +31,10 @@ use crate::{
     options::Options,
     read::{Capacity, Row, Rows, Source, disks::Disks, log::Safety},
     scene::{
-        Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Layer, Point, Rect, Ring,
-        Scale, Scene, Shape, Style, Text, Theme,
+        Anchor, Axis, Beat, CubicBezier, Element, ElementKind, Hue, Point, Rect, Ring, Scale,
+        Scene, Shape, Style, Text, Theme,
     },
-    widgets::{Faces, Log, Member, Numbers, Painter, detail_id, tear},
+    widgets::{Faces, Log, Member, Numbers, Painter, tear},
 };
 use account::{cluster::frame::Role, request::Flag};
 pub use layout::figure_height;
@@ -302,18 +302,7 @@ impl Drawing<'_> {
     }
 
     fn member(&self, scene: &mut Scene, row: &Row, frames: &RowFrames) {
-        for (nth, mut ground) in
-            self.painter.raised_card(frames.member, frames.card).into_iter().enumerate()
-        {
-            // unlike the ring's cards, it lies below the read index's pole
-            ground.id.kind = detail_id(Layer::Ground, "card", nth);
-            ground.shape = Shape::Box((frames.card.height() / 4).min(self.theme.line_height));
-            if row.member.is_down() {
-                ground.style =
-                    if ground.style == Style::Shadow { Style::Clear } else { Style::Disk };
-            }
-            scene.add(ground);
-        }
+        scene.elements.extend(self.painter.row_card(&row.member, frames.card));
         let member =
             Member { has_crown: self.rows.has_roles(), ..Member::button(self.painter.words, row) };
         member.draw(&self.painter, scene, frames.circle);

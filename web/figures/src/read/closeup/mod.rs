@@ -2,7 +2,8 @@
 
 pub mod key_read;
 pub mod lanes;
-pub mod lease_chart;
+pub mod lease;
+pub mod lifetime;
 pub mod pages;
 pub mod records;
 pub mod segments;

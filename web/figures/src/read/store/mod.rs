@@ -2,6 +2,7 @@
 
 pub mod alone;
 pub(super) mod choice;
+pub mod timed;
 pub mod view;
 
 use super::{

@@ -178,11 +178,9 @@ words! {
         key_map: "single keys: a map";
         interval_tree: "ranges: an interval tree";
         interval_tree_more: "· a search skips a subtree by max, its largest range end";
-        time_left: "Time left";
         leader_counts: "only the leader counts";
         unknown_here(member: MachineId): "only the leader counts, so {member} doesn’t know these times";
         from_recording: "recorded by this page";
-        no_leases_hint: "Each lease gets a line here. It falls as time passes, and a keepalive lifts it.";
         no_counter: "no leader";
         counts(member: MachineId): "{member} counts";
         counted(member: MachineId): "{member} counted";
@@ -385,5 +383,16 @@ words! {
         not_rewritten: "never pointed at the copies";
         holds: "holds";
         watchers_heading: "watchers";
+        no_leases_hint: "A lease shows here at every member, and runs down at the leader.";
+        time_left: "time left";
+        who_counts: "Who counts";
+        lifetime: "Over time";
+        its_lease: "its lease";
+        lease_without_keys: "a lease without keys";
+        with_keys(count: usize): "which has {count} keys";
+        not_counting: "not counting";
+        lacks_lease: "hasn’t applied the grant";
+        keepalive: "keepalive";
+        whole_ttl(extra: u64): { 0 => "the whole TTL again", _ => "the whole TTL again, and {extra} s" };
     }
 }

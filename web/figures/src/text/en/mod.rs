@@ -3,7 +3,9 @@
 mod closeup;
 mod handles;
 mod inside;
+mod lanes;
 mod modules;
+mod programs;
 mod ring;
 mod rows;
 mod stage;
@@ -15,7 +17,9 @@ crate::groups! {
         closeup: closeup::CloseUpWords,
         handles: handles::HandleWords,
         inside: inside::InsideWords,
+        lanes: lanes::LanesWords,
         modules: modules::ModulesWords,
+        programs: programs::ProgramsWords,
         ring: ring::RingWords,
         rows: rows::RowsWords,
         stage: stage::StageWords,

@@ -41,7 +41,7 @@ words! {
         };
         equal(members: &str): "Same revision at {members}.";
         behind(members: &str, revision: i64): "Still at revision {revision}: {members}.";
-        ahead(members: &str, revision: i64): "Already at revision {revision}: {members}.";
+        ahead(members: &str, revision: i64): "Revision {revision} is already at {members}.";
         compacted_at(members: &str, revision: i64): "Compacted at {revision}: {members}.";
         not_compacted(members: &str): "Not compacted: {members}.";
         not_running(members: &str): "Not running: {members}.";

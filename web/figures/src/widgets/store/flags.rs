@@ -113,14 +113,9 @@ impl Store<'_, '_> {
             frames.space.place(scene, label.aliases(["removed by the compaction".into()]), places);
         }
 
-        let (part, wordings) = if overflow.is_empty() {
-            (StorePart::Footnote, &self.labels.footnote)
-        } else {
-            (StorePart::Others, &overflow)
-        };
         let rest = Rect { left: past.map_or(line.left, |past| past.right + theme.margin), ..line };
-        wordings.iter().find_map(|text| {
-            let label = theme.label(part.clone().of(member), text, rest, Anchor::Start);
+        overflow.iter().find_map(|text| {
+            let label = theme.label(StorePart::Others.of(member), text, rest, Anchor::Start);
             let places = frames.space.along(rest, label.rect, theme.padding);
             frames.space.place(scene, label, places)
         });

@@ -80,13 +80,12 @@ impl StoreSize {
 /// What a picture adds to a store.
 #[derive(Default)]
 pub struct StoreLabels {
-    /// The wordings in the corner. Without any, it compares the members.
-    pub corner: Vec<Text>,
+    /// What it's called, if that isn't after its member.
+    pub title: Option<Text>,
     /// The wordings of each key's name and of a note after its line, if they aren't the usual ones.
     pub names: Vec<Vec<Text>>,
     pub notes: Vec<Vec<Text>>,
-    /// The wordings of a line at the bottom.
-    pub footnote: Vec<Text>,
+
     pub omits_revisions: bool,
     /// The element from which a new change arrives.
     pub source: Option<Id>,
@@ -129,11 +128,7 @@ impl<'a> Store<'a, '_> {
         let mut overflow = Vec::new();
         if self.has_card {
             self.cards(painter, scene, frames.card);
-            overflow = if self.labels.corner.is_empty() {
-                others::wordings(painter.words, view)
-            } else {
-                self.labels.corner.clone()
-            };
+            overflow = others::wordings(painter.words, view);
             if self
                 .write(
                     painter,
@@ -301,7 +296,12 @@ impl<'a> Store<'a, '_> {
         );
         line.take_left(theme.padding);
 
-        let name = Text::words(text.title(view.member)).bold();
+        let name = self
+            .labels
+            .title
+            .clone()
+            .unwrap_or_else(|| Text::words(text.title(view.member)))
+            .bold();
         let medium = Text::words(if view.medium == Medium::File { text.in_file } else { "" })
             .tone(Tone::Alarm);
         let hidden = Text::note(match view.hidden_keys {
@@ -372,8 +372,9 @@ impl<'a> Store<'a, '_> {
 
         let mut after = Rect { left: frames.notes_x, ..line };
         if let Some(note) = self.labels.notes.get(position).filter(|it| !it.is_empty()) {
-            let frame =
-                after.take_top(after.height() / if history.lease.is_some() { 2 } else { 1 });
+            // a low line has no room for the lease below it
+            let has_both = history.lease.is_some() && painter.holds_two_lines(after);
+            let frame = after.take_top(after.height() / if has_both { 2 } else { 1 });
             self.write(
                 painter,
                 scene,
@@ -383,7 +384,7 @@ impl<'a> Store<'a, '_> {
                 Anchor::Start,
             );
         }
-        if let Some(lease) = &history.lease {
+        if let Some(lease) = history.lease.as_ref().filter(|_| after.height() > 0) {
             let timekeeper = self.view.timekeeper.filter(|leader| *leader != member);
             let after = after.align(
                 after.width().min(theme.px(LEASE_WIDTH)),

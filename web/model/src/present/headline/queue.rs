@@ -1,11 +1,12 @@
 //! Where `lock` or `elect` stands in its queue.
 
-use crate::present::pictures::programs::store::{shown_member, value_of};
+use account::survey::shown_member;
 use engine::{
     base::Bytes,
     etcd::etcdctl::program::CandidacyStage,
     sim::{Client, ClientId, RequestId, World},
 };
+use figures::read::store::timed::value_of;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Queued {

@@ -1,18 +1,17 @@
 //! What the panels share: their member, and what the visitor has chosen in them.
 
 use super::journal_index::JournalIndex;
-use crate::present::pictures::programs::history::ClientHistory;
 use account::cluster::frame::Role;
 use engine::{lab::insight::monitor::Monitor, sim::timeline::Timeline};
+use figures::read::history::HistoryCache;
 
 /// What was read for the last picture. It's kept only to avoid reading it again.
 #[derive(Clone, Default, Debug)]
 pub struct Read {
-    pub clients: ClientHistory,
     pub journal: JournalIndex,
     pub warnings: JournalIndex,
     pub versions: super::versions::VersionsCache,
-    pub history: super::history::HistoryCache,
+    pub history: HistoryCache,
     monitor: Option<Monitor>,
 }
 

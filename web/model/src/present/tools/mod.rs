@@ -2,7 +2,6 @@
 
 pub mod alerts;
 pub mod because;
-pub mod history;
 pub mod inspect;
 pub mod journal;
 pub mod journal_index;

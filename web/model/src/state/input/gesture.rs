@@ -56,6 +56,7 @@ impl State {
             }
             GestureMsg::Script { setup, line } => self.run_offer(&setup, &line),
             GestureMsg::Choose(part, choice) => self.choose_in(part, choice),
+            GestureMsg::OpenLayer(layer) => self.ui.options.choice.layer = layer,
             GestureMsg::Picture(gesture) => self.handle_picture_gesture(gesture),
             GestureMsg::Hurry(span) => self.without_story().hurry(span),
             GestureMsg::Undo => self.undo(),

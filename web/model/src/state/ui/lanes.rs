@@ -1,50 +1,10 @@
 //! What the visitor has chosen to see in the lanes. Links don't include it.
 
-use engine::{
-    base::Time,
-    sim::{MomentId, PacketId},
+use engine::sim::MomentId;
+use figures::{
+    read::lanes::{ChosenMessage, LanesChoice, Scope},
+    scene::Window,
 };
-
-/// A span of virtual time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Window {
-    pub from: Time,
-    pub to: Time,
-}
-
-impl Window {
-    pub fn span(self) -> Time {
-        self.to.since(self.from)
-    }
-
-    pub fn contains(self, at: Time) -> bool {
-        self.from <= at && at <= self.to
-    }
-
-    /// Returns true if it shares time with something that may not have ended.
-    pub fn overlaps(self, from: Time, to: Option<Time>) -> bool {
-        from < self.to && to.is_none_or(|to| to > self.from)
-    }
-}
-
-/// What the lanes are fitted to.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub enum Scope {
-    /// The last action before the playhead.
-    #[default]
-    Latest,
-    Action(MomentId),
-    WholeRun,
-}
-
-/// A message, and the picture in which it was chosen. That stays, although the playhead has moved.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct ChosenMessage {
-    pub packet: PacketId,
-    pub sent: MomentId,
-    pub scope: Scope,
-    pub window: Window,
-}
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum LanesMsg {
@@ -73,6 +33,11 @@ pub struct LanesState {
 }
 
 impl LanesState {
+    pub fn choice(&self) -> LanesChoice {
+        let LanesState { scope, shows_others, chosen, .. } = *self;
+        LanesChoice { scope, zoom: self.zooms.last().copied(), shows_others, chosen }
+    }
+
     pub(crate) fn fit(&mut self, scope: Scope) {
         self.scope = scope;
         self.zooms.clear();

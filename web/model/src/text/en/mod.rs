@@ -18,9 +18,9 @@ mod metrics;
 mod operands;
 mod page;
 mod pages;
-mod pictures;
 mod play;
 mod print;
+mod program_menus;
 mod raft;
 mod safety;
 mod signs;
@@ -48,7 +48,6 @@ figures::groups! {
         steps: steps::StepWords,
         signs: signs::SignsWords,
         time: time::TimeWords,
-        lanes: pictures::lanes::LanesWords,
         terminal: terminal::TerminalWords,
         inspect: inspect::InspectWords,
         answers: answers::AnswersWords,
@@ -71,7 +70,7 @@ figures::groups! {
         metrics: metrics::MetricsWords,
         alerts: alerts::AlertsWords,
         users: users::UsersWords,
-        programs: pictures::programs::ProgramsWords,
+        program_menus: program_menus::ProgramMenuWords,
         versions: versions::VersionsWords,
         what_if: what_if::WhatIfWords,
         safety: safety::SafetyWords,

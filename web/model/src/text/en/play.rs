@@ -1,6 +1,6 @@
 //! Playing without typing: the composer, the handles, what a click explains, and what to try next.
 
-use crate::present::pictures::offers::OfferKind;
+use crate::present::offers::OfferKind;
 use crate::{present::experiment::Experiment, state::lab::composer::LeaseRequest};
 use figures::{
     gesture::{Verb, pointed::Form},

@@ -45,7 +45,6 @@ words! {
         no_order: "No order explains these answers, and none of the operations can be left out. A serializable read is allowed to do this.";
         earlier(count: usize): "Earlier operations: {count}";
         left_out: "The comparisons and reads inside a transaction aren’t checked.";
-        unanswered: "no answer";
         stop_again: "stop here next time";
         stop_at_line: "stop at such a line";
     }

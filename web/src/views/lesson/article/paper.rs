@@ -21,7 +21,7 @@ use engine::{
 };
 use figures::{options::Options, read::disks::Disks, scene::Theme};
 use model::{
-    present::{figure::FigurePlan, pictures::highlight::Highlight},
+    present::{figure::FigurePlan, highlight::Highlight},
     state::{
         State,
         lesson::session::LessonSession,

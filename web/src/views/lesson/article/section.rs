@@ -91,7 +91,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
                 <h3>{ step.title.clone() }</h3>
             }
             { above }
-            { middle }
+            if !step.is_text_only { { middle } }
             { below }
             { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(prose, it)).unwrap_or_default() }

@@ -3,7 +3,7 @@
 use crate::views::pictures::inside::view::{FOOT, HEAD};
 use account::Part;
 use figures::{
-    layouts::{closeup, inside, members, modules, ring, roles, rows, store},
+    layouts::{closeup, inside, members, modules, programs, ring, roles, rows, store},
     omitted::{Diagram, Omitted},
     scene::Theme,
 };
@@ -29,7 +29,7 @@ const MAX_STACKED_HEIGHT: i32 = 380;
 const LONE_RING_HEIGHT: i32 = 280;
 const SMALL_RING_HEIGHT: i32 = 400;
 /// The lanes of up to three members leave a laptop room for a question.
-const SMALL_LANES_HEIGHT: i32 = 400;
+const SMALL_LANES_HEIGHT: i32 = 360;
 /// The logs alone: their axis, and each member.
 const TERMS_AXIS_HEIGHT: i32 = 110;
 const TERMS_ROW_HEIGHT: i32 = 60;
@@ -77,9 +77,9 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
         Level::Part(Part::Raft) => {
             rows(omitted).max(closeup::height(theme, width)) + heading(omitted)
         }
-        Level::Part(Part::Leases) => most,
         Level::Part(_) => closeup::height(theme, width) + heading(omitted),
         Level::Lanes if drawn(omitted) <= 3 && !is_narrow(width) => SMALL_LANES_HEIGHT,
+        Level::Programs if !is_narrow(width) => programs::FIGURE_HEIGHT,
         Level::Cluster | Level::Lanes | Level::Programs | Level::Tool(_) => most,
     };
     let chosen = chosen.map(|level| (level, Omitted::default()));

@@ -1,6 +1,5 @@
 //! The chosen message in full: its fields, its cause, and what its receiver has decided.
 
-use super::wordings::{ended, name};
 use crate::ui::{icon, send};
 use account::cluster::{message::Class, response_brief};
 use engine::{
@@ -8,14 +7,16 @@ use engine::{
     sim::{Body, MomentId, timeline::Timeline},
 };
 use figures::{
+    layouts::lanes::wordings::name,
     read::entry::label::Label,
+    read::lanes::{
+        LanesView,
+        message::{End, Message},
+    },
     text::{Exact, bidi::isolate_arguments, latency},
 };
 use model::{
-    present::{
-        pictures::lanes::{LanesView, message::Message},
-        tools::why::{Happened, decision_lines},
-    },
+    present::tools::why::{Happened, decision_lines},
     state::{msg::Msg, ui::lanes::LanesMsg},
     text::Words,
 };
@@ -25,7 +26,7 @@ use yew::prelude::*;
 const MAX_FIELD_LETTERS: usize = 400;
 
 pub(super) fn card(words: Words, view: &LanesView, message: &Message, on: &Callback<Msg>) -> Html {
-    let (text, timeline) = (&words.lanes, view.lab.timeline());
+    let (text, timeline) = (&words.lanes, view.run.timeline);
     let seek = |moment: MomentId, label: String| html! { <button class="link" title={text.go(moment)} onclick={send(on, Msg::Seek(moment))}>{ label }</button> };
     let (paper, meaning) = words.signs.message(message.class());
     let cause =
@@ -38,7 +39,7 @@ pub(super) fn card(words: Words, view: &LanesView, message: &Message, on: &Callb
     html! {
         <aside class={classes!("lanes-card", side)} aria-label={text.detail} tabindex="0">
             <header>
-                <h2 translate="no" aria-live="polite">{ format!("{} {} → {}", name(message.kind, words), message.from, message.to) }</h2>
+                <h2 translate="no" aria-live="polite">{ format!("{} {} → {}", name(message.kind, words.pictures()), message.from, message.to) }</h2>
                 { icon::button(text.close, icon::cross(), send(on, Msg::Lanes(LanesMsg::Deselect))) }
             </header>
             <dl>
@@ -115,4 +116,15 @@ fn fields(timeline: &Timeline, message: &Message) -> Option<String> {
     };
     let end = whole.floor_char_boundary(MAX_FIELD_LETTERS);
     Some(format!("{}{}", &whole[..end], if end < whole.len() { " …" } else { "" }))
+}
+
+/// Describes what happened to a message, in a few words.
+pub(super) fn ended(message: &Message, words: Words) -> String {
+    let text = &words.lanes;
+    match message.end {
+        End::Arrived { at, .. } => text.arrived(Exact(at)),
+        End::Lost { at, why, .. } => text.lost(Exact(at), words.loss(why)),
+        End::Flying { due } => text.flying(Exact(due)),
+        End::Held => text.held.to_string(),
+    }
 }

@@ -1,13 +1,14 @@
 //! The lanes as tables: the same window in words and numbers.
 
-use super::wordings;
+use super::card::ended;
 use crate::views::pictures::details::{Detail, cells};
 use engine::{base::Time, lab::script::syntax::print, sim::Peer};
-use figures::text::{Exact, bidi::isolate_arguments};
-use model::{
-    present::pictures::lanes::{Activity, Bar, LanesView, request::RequestView},
-    text::Words,
+use figures::read::lanes::{Activity, Bar, LanesView, request::RequestView};
+use figures::{
+    layouts::lanes::wordings,
+    text::{Exact, bidi::isolate_arguments},
 };
+use model::text::Words;
 
 const MAX_ROWS: usize = 200;
 
@@ -21,11 +22,11 @@ pub fn tables(words: Words, view: &LanesView) -> Vec<Detail> {
     let messages = view.messages.iter().map(|it| {
         let term = view.term(it).map_or("–".into(), |term| term.to_string());
         cells![
-            wordings::name(it.kind, words),
+            wordings::name(it.kind, words.pictures()),
             it.from,
             it.to,
             Exact(it.sent),
-            wordings::ended(it, words),
+            ended(it, words),
             term
         ]
     });
@@ -54,7 +55,7 @@ pub fn tables(words: Words, view: &LanesView) -> Vec<Detail> {
             }
             Activity::Wait(wait) => waits.push(cells![
                 peer,
-                wordings::wait(words, wait, took)[0],
+                wordings::wait(words.pictures(), wait, took)[0],
                 Exact(from),
                 until(to)
             ]),

@@ -1,6 +1,6 @@
 //! Puts the lanes on the page: their title and their tools, above the picture or its tables.
 
-use super::{arrows::arrow_id, card::card, table::tables, wordings};
+use super::{card::card, table::tables};
 use crate::{
     browser::measure,
     ui::{
@@ -10,7 +10,7 @@ use crate::{
     },
     views::pictures::{
         details::detail,
-        inside::view::visible_room,
+        inside::view::{HEAD, visible_room},
         pace::{Pacer, Playing},
         player::Player,
     },
@@ -26,17 +26,24 @@ use engine::{
     lab::script::{TERMINAL, syntax::print},
     sim::Action,
 };
-use figures::{options::Selection, scene::Id, text::Span};
+use figures::read::lanes::{
+    LanesView,
+    episode::{Episode, EpisodeKind},
+};
+use figures::{
+    layouts::lanes::{self, arrow_id, wordings},
+    options::Selection,
+    read::lanes::Scope,
+    scene::{Id, Window},
+    text::Span,
+};
 use model::{
-    present::pictures::lanes::{
-        LanesView,
-        episode::{Episode, EpisodeKind},
-    },
+    present::stage,
     state::{
         State,
         lab::{Lab, terminal::scrollback::FIRST},
         msg::Msg,
-        ui::lanes::{LanesMsg, LanesState, Scope, Window},
+        ui::lanes::{LanesMsg, LanesState},
     },
     text::Words,
 };
@@ -58,13 +65,17 @@ pub fn stage(
     }
 
     let text = &words.lanes;
-    let view = LanesView::on_stage(state);
+    let view = stage::lanes(state);
+    // a figure's caption is its title
+    let has_header = !state.mode().is_figure || ui.is_chosen;
     let on_lanes = on.reform(Msg::Lanes);
     let body = if ui.options.tables {
         tables(words, &view).iter().map(|it| detail(it, text.show)).collect()
     } else {
-        let (size, percent) = visible_room(ui.stage.size());
-        let scene = super::scene(words, measure::theme(), &view, frame, size);
+        let (width, height) = ui.stage.size();
+        let (size, percent) =
+            visible_room((width, height + if has_header { 0 } else { HEAD as u32 }));
+        let scene = lanes::scene(words.pictures(), measure::theme(), &view, frame, size);
         // an arrow can't glide, so nothing else does either
         let Playing { scene, timing, .. } = pacer.show(words, scene, state);
         html! {
@@ -77,7 +88,7 @@ pub fn stage(
     let face = html! { <><span translate="no">{ &title }</span>{ icon::chevron() }</> };
     html! {
         <section class="lanes">
-            <header>
+            if has_header { <header>
                 <Menu name="episode" label={text.choose(&title)} {face} groups={episodes(words, &view, &on_lanes)} />
                 <p role="note">
                     if view.episode.kind == EpisodeKind::Load { { text.sample }{ " " } }
@@ -85,7 +96,7 @@ pub fn stage(
                     if view.hidden_clients > 0 { { text.hidden_clients(view.hidden_clients) } }
                 </p>
                 { tools(words, &view, &ui.lanes, &on_lanes) }
-            </header>
+            </header> }
             <div class={if ui.options.tables { "details" } else { "drawn" }} role="region" tabindex="0" aria-label={text.title}
                 aria-description={text.hint} onkeydown={on_key(&view, &on_lanes)}>{ body }</div>
             if let Some(message) = &view.chosen { { card(words, &view, message, on) } }
@@ -95,7 +106,7 @@ pub fn stage(
 
 /// Returns the read that would show the other consistency beside the visitor's last one.
 pub fn compare_reads(words: Words, lab: &Lab) -> Option<(&'static str, Msg)> {
-    let episode = Episode::new(lab, Scope::Latest);
+    let episode = Episode::new(stage::recording(lab), Scope::Latest);
     let Request::Range(read) = lab
         .timeline()
         .acts()
@@ -127,7 +138,7 @@ pub fn compare_reads(words: Words, lab: &Lab) -> Option<(&'static str, Msg)> {
 }
 
 fn title(words: Words, view: &LanesView) -> String {
-    let acts = view.lab.timeline().acts();
+    let acts = view.run.timeline.acts();
     match (view.episode.kind, acts.binary_search_by_key(&view.episode.first.moment, |it| it.moment))
     {
         (EpisodeKind::WholeRun, _) => words.lanes.whole_run.into(),
@@ -151,7 +162,7 @@ fn episodes(words: Words, view: &LanesView, on: &Callback<LanesMsg>) -> Vec<Grou
     let item = |label: &str, scope| {
         Item::new(on, label, LanesMsg::Fit(scope)).chosen(scope == view.episode.scope)
     };
-    let acts = view.lab.timeline().acts().iter().rev().take(LISTED_ACTIONS);
+    let acts = view.run.timeline.acts().iter().rev().take(LISTED_ACTIONS);
     let actions = acts.map(|act| {
         item(&action_name(&act.action), Scope::Action(act.moment))
             .verbatim()

@@ -1,5 +1,6 @@
 //! What you can do in the picture of programs. Each line of a menu types a command.
 
+use super::code::Code;
 use crate::ui::{
     menu::{Group, Item},
     popover::Picker,
@@ -7,12 +8,10 @@ use crate::ui::{
 };
 use account::survey::new_client;
 use engine::{etcd::etcdctl::example::Recipe, lab::insight::programs::trial, sim::World};
+use figures::read::programs::{ProgramView, ProgramsView};
 use model::{
-    present::pictures::programs::{
-        ProgramView, ProgramsView,
-        actions::{ClientAction, Work},
-    },
-    state::{lab::terminal::scrollback::FIRST, msg::Msg},
+    present::programs::actions::{ClientAction, Work},
+    state::{State, lab::terminal::scrollback::FIRST, msg::Msg},
     text::Words,
 };
 use yew::prelude::*;
@@ -21,9 +20,10 @@ fn typing(on: &Callback<Msg>, label: impl Into<String>, line: String) -> Item {
     Item::new(on, label, Msg::RunLine(FIRST, line))
 }
 
-/// The ways to start a client or the two versions of a program, and the fault that tells those apart.
-pub fn offers(words: Words, world: &World, view: &ProgramsView, on: &Callback<Msg>) -> Html {
-    let text = &words.programs;
+/// The ways to start a client or the two versions of a program, the fault that tells those apart, and their code.
+pub fn offers(words: Words, state: &State, view: &ProgramsView, on: &Callback<Msg>) -> Html {
+    let world = state.lab.timeline().world();
+    let text = &words.program_menus;
     let works = Work::ALL.map(|work| typing(on, text.work(work), work.line(new_client(world))));
     let recipes = Recipe::ALL.map(|recipe| {
         let [set_up, _] = trial(world, recipe);
@@ -33,11 +33,15 @@ pub fn offers(words: Words, world: &World, view: &ProgramsView, on: &Callback<Ms
         let [_, line] = trial(world, recipe);
         html! { <button class="fault" onclick={send(on, Msg::RunLine(FIRST, line))}>{ text.fault(recipe) }</button> }
     });
+    let beliefs = view.all().filter_map(|program| program.belief.as_ref());
+    let places =
+        Vec::from_iter(beliefs.filter_map(|it| Some((it.example?, it.program.client, it.code))));
     html! {
         <div class="program-offers">
             <Picker name="client" label={text.add_client} value={text.add_client} groups={vec![Group::new(works.into())]} />
             <Picker name="program" label={text.compare} value={text.compare} groups={vec![Group::new(recipes.into())]} />
             { fault }
+            <Code {words} {places} is_undecided={state.mode().step.hides_outcome} />
         </div>
     }
 }
@@ -45,7 +49,7 @@ pub fn offers(words: Words, world: &World, view: &ProgramsView, on: &Callback<Ms
 /// Returns the program whose versions are on the stage. The fault of a queue or a transfer is to
 /// start them, so for those only their keys are there.
 fn recipe_on_trial(world: &World, view: &ProgramsView) -> Option<Recipe> {
-    let running = view.cards.iter().find_map(|card| card.version).map(|it| it.recipe);
+    let running = view.shown.iter().find_map(ProgramView::version).map(|it| it.recipe);
     let has_keys = |prefix: &[u8]| view.etcd.keys.iter().any(|it| it.key.starts_with(prefix));
     let prepared = [(Recipe::Queue, b"jobs-"), (Recipe::Transfer, b"bank-")];
     let prepared = prepared.into_iter().find(|(_, prefix)| has_keys(*prefix)).map(|it| it.0);
@@ -59,11 +63,11 @@ pub(super) fn of_program(
     program: &ProgramView,
     on: &Callback<Msg>,
 ) -> Vec<Group> {
-    let (text, client) = (&words.programs, program.id.client);
+    let (text, client) = (&words.program_menus, program.id.client);
     let actions = ClientAction::possible(program)
         .map(|action| typing(on, text.action(action), action.line(world, client)));
 
-    // a card without a belief stands for all of its client's other commands
+    // a program without a belief stands for all of its client's other commands
     let commands = world.client(client).into_iter().flat_map(|it| it.commands());
     let own = commands.filter(|(id, _)| program.owns(world, *id));
     let cancel = Vec::from_iter(own.map(|(id, _)| format!("cancel c{client} {id}"))).join("; ");

@@ -1,9 +1,8 @@
-//! Puts the picture of programs on the page, with the menu or the Go code that a click opens.
+//! Puts the picture of programs on the page, with the menu that a click opens.
 
-use super::{ProgramsPicture, Target, card::version_name, menus, table::tables};
+use super::{menus, table::tables};
 use crate::{
     ui::{
-        dialog::Dialog,
         menu::{Group, Item},
         popover::Popover,
         set, translatable,
@@ -14,17 +13,21 @@ use crate::{
         player::{Player, Timing},
     },
 };
-use engine::{
-    base::SmallMap,
-    etcd::etcdctl::example::{Example, Side},
-};
+use engine::base::SmallMap;
 use figures::{
-    read::entry::content::short,
+    layouts::programs::{ProgramsPicture, Target},
+    read::{
+        entry::content::short,
+        programs::{ProgramId, ProgramsView},
+    },
     scene::{Id, Pace, Scene},
 };
 use model::{
-    present::pictures::programs::{ProgramId, ProgramsView, code},
-    state::{State, msg::Msg, ui::level::Level},
+    state::{
+        State,
+        msg::{GestureMsg, Msg},
+        ui::level::Level,
+    },
     text::Words,
 };
 use std::rc::Rc;
@@ -36,10 +39,10 @@ const HINT_MAX: usize = 28;
 /// Returns the picture in one sentence.
 pub fn answer(words: Words, view: &ProgramsView) -> String {
     let text = &words.programs;
-    let mut all = view.shown().chain(&view.hidden);
+    let mut all = view.all();
     match all.find(|program| program.is_wrong()) {
         Some(program) => text.mistaken(program.id.client),
-        None if view.shown().any(|program| program.belief.is_some()) => text.agree.into(),
+        None if view.shown.iter().any(|program| program.belief.is_some()) => text.agree.into(),
         None => text.no_beliefs.into(),
     }
 }
@@ -47,7 +50,7 @@ pub fn answer(words: Words, view: &ProgramsView) -> String {
 pub fn stage(
     words: Words,
     state: &State,
-    ProgramsPicture { view, scene, targets }: ProgramsPicture,
+    ProgramsPicture { view, scene, targets, .. }: ProgramsPicture,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
@@ -63,21 +66,18 @@ pub fn stage(
     }
 
     let world = state.lab.timeline().world();
-    let menus = view.shown().chain(&view.hidden).map(|program| ProgramMenu {
+    let menus = view.all().map(|program| ProgramMenu {
         id: program.id,
         command: program.command.clone(),
         is_hidden: view.hidden.contains(program),
         groups: menus::of_program(words, world, program, on),
     });
-    let beliefs = view.shown().filter_map(|program| program.belief.as_ref());
-    let places = beliefs.filter_map(|it| Some((it.example?, it.program.client, it.code)));
-    let is_undecided = state.mode().step.hides_outcome;
-    let scrolls = scene.height > state.ui.stage.height as i32;
+
     let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
     html! {
-        <section class={classes!("programs", scrolls.then_some("scrolls"))} aria-label={name}>
+        <section class="programs" aria-label={name}>
             <Programs {words} {scene} {pace} {timing} name={answer(words, &view)} {targets}
-                menus={Vec::from_iter(menus)} places={Vec::from_iter(places)} {is_undecided} {on} />
+                menus={Vec::from_iter(menus)} {on} />
         </section>
     }
 }
@@ -99,10 +99,7 @@ struct ProgramsProps {
     name: String,
     targets: SmallMap<Id, Target>,
     menus: Vec<ProgramMenu>,
-    /// Each running example with its client, and a piece of the line that it's at.
-    places: Vec<(Example, u64, &'static str)>,
-    /// A bet is open, so the code mustn't say which version is wrong.
-    is_undecided: bool,
+
     on: Callback<Msg>,
 }
 
@@ -113,16 +110,13 @@ fn Programs(props: &ProgramsProps) -> Html {
     let (targets, open, on) = (targets.clone(), opened.setter(), on.clone());
     let choose = move |id: Id| match targets.get(&id) {
         Some(Target::Ring) => on.emit(Msg::Show(Level::Cluster)),
+        Some(Target::Layer(layer)) => on.emit(Msg::Gesture(GestureMsg::OpenLayer(*layer))),
         target => open.set(target.map(|target| (id, *target))),
     };
 
     let on_close = set(&opened, None);
     let overlay = match &*opened {
-        Some((_, Target::Code(example))) => html! {
-            <Dialog title={words.programs.recipe(example.recipe)} close={words.page.close} {on_close}>
-                { whole_code(props, *example) }
-            </Dialog>
-        },
+
         Some((anchor, Target::Program(id))) => {
             props.menus.iter().filter(|menu| menu.id == *id).map(|menu| {
                 let client = format!("c{}", id.client);
@@ -142,7 +136,7 @@ fn Programs(props: &ProgramsProps) -> Html {
                 <Popover anchor={selector(anchor)} label={words.programs.name} groups={vec![Group::new(items.collect())]} {on_close} />
             }
         }
-        Some((_, Target::Ring)) | None => Html::default(),
+        Some((_, Target::Ring | Target::Layer(_))) | None => Html::default(),
     };
     translatable(
         html! { <><Player {scene} pace={*pace} timing={*timing} name={name.clone()} {choose} />{ overlay }</> },
@@ -151,38 +145,4 @@ fn Programs(props: &ProgramsProps) -> Html {
 
 fn selector(id: &Id) -> String {
     format!(".programs [data-thing='{id}']")
-}
-
-/// Both versions of a program, or the caller alone.
-fn whole_code(props: &ProgramsProps, clicked: Example) -> Html {
-    let (words, recipe) = (props.words, clicked.recipe);
-    let sides =
-        if clicked.side == Side::Caller { &[Side::Caller][..] } else { &[Side::A, Side::B] };
-    let version = |side: &Side| {
-        let example = Example { recipe, side: *side };
-        let lines = code::whole(example).into_iter().map(|line| {
-            let here = props.places.iter().filter(|(of, _, piece)| {
-                *of == example && code::line_with(example, piece) == Some(line.text.trim())
-            });
-            let clients = Vec::from_iter(here.map(|(_, client, _)| format!("c{client}"))).join(" ");
-            let class = classes!(
-                line.differs.then_some("differs"),
-                (!clients.is_empty()).then_some("here")
-            );
-            html! { <li {class}><code>{ line.text }</code><small>{ clients }</small></li> }
-        });
-        let (wrong, right) = words.programs.verdict(recipe);
-        html! {
-            <section>
-                if *side != Side::Caller {
-                    <h3>
-                        { version_name(words, example) }
-                        if !props.is_undecided { <small>{ if example.is_wrong() { wrong } else { right } }</small> }
-                    </h3>
-                }
-                <ol translate="no">{ for lines }</ol>
-            </section>
-        }
-    };
-    html! { <div class="go-code">{ for sides.iter().map(version) }</div> }
 }

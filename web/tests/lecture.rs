@@ -89,7 +89,7 @@ fn only_the_last_picture_has_the_evidence() {
         (25, "refused"),
         (27, "dog"),
         (28, &EN.closeup.left("11.0 s")),
-        (30, EN.programs.expired_at),
+        (30, &EN.programs.lease_ends(2)),
         (31, "config/pet = owl"),
         (32, "I've stopped"),
     ] {

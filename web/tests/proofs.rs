@@ -24,16 +24,13 @@ use engine::{
     sim::Peer,
 };
 use figures::{
-    read::disks::Disks,
+    layouts::programs::ProgramsPicture,
+    read::{disks::Disks, programs::Stream},
     scene::{ElementKind, Scene, Style, Theme},
 };
 use model::{
     explain::rule::Rule,
     present::{
-        pictures::{
-            lanes::LanesView,
-            programs::{Stream, history::ClientHistory},
-        },
         quote::Quote,
         time_axis::{Milestone, TimeAxis},
         tools::inspect::Read,
@@ -51,8 +48,6 @@ use web::views::{
     figure::FigurePainter,
     pictures::{
         inside::view::{Heading, room},
-        lanes,
-        programs::ProgramsPicture,
         spotlight::{self, Stage},
     },
     tools::{Panel, Subject},
@@ -73,8 +68,8 @@ enum Proof {
 const STAGE: (u32, u32) = (924, 558);
 
 fn programs(state: &State) -> ProgramsPicture {
-    let (history, size) = (&mut ClientHistory::default(), (STAGE.0 as i32, STAGE.1 as i32));
-    ProgramsPicture::new(Words::EN, Theme::estimated(), state, history, size)
+    let size = (STAGE.0 as i32, STAGE.1 as i32);
+    FigurePainter::new(Words::EN, Theme::estimated()).programs(state, size).expect("it has steps")
 }
 
 pub fn scene(state: &State) -> Option<Scene> {
@@ -98,10 +93,8 @@ pub fn scene(state: &State) -> Option<Scene> {
                 .scene
         }
         Level::Programs => programs(state).scene,
-        Level::Lanes => {
-            let view = LanesView::new(&state.lab, &state.ui.lanes);
-            lanes::scene(words, Theme::estimated(), &view, &frame, room(STAGE, Heading::Tabs).0)
-        }
+        Level::Lanes => FigurePainter::new(words, Theme::estimated())
+            .scene(state, room(STAGE, Heading::Tabs).0)?,
         Level::Tool(_) => return None,
     };
     spotlight::add(
@@ -232,19 +225,19 @@ fn tool_shows(state: &State, clause: &Clause) -> bool {
     in_tools().iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
 }
 
-/// Returns true if the picture of programs is open, and a card or its cable shows what a clause says.
+/// Returns true if the picture of programs is open, and a client or its wire shows what a clause says.
 fn card_shows(state: &State, clause: &Clause) -> bool {
     if state.ui.level != Level::Programs {
         return false;
     }
     let ProgramsPicture { view, scene, .. } = programs(state);
     if let Clause::Fails { example, fails } = clause {
-        let mut cards = view.cards.iter().filter(|card| card.version == Some(*example));
-        return cards.any(|card| card.programs.iter().any(|it| it.is_wrong()) == *fails);
+        return view.shown.iter().any(|it| it.version() == Some(*example) && it.is_wrong())
+            == *fails;
     } else if matches!(clause, Clause::Happened { name, .. } if name == "watcher-created") {
         // the second in line watches the holder's key
         let holder = view.etcd.keys.first().map(|it| &it.key);
-        let mut quiet = view.shown().filter(|it| it.news().is_none());
+        let mut quiet = view.shown.iter().filter(|it| it.news().is_none());
         return quiet
             .any(|it| matches!(&it.stream, Some(Stream::Watch(key, _)) if Some(key) == holder));
     }
@@ -253,18 +246,15 @@ fn card_shows(state: &State, clause: &Clause) -> bool {
     on_cards().iter().any(|(known, words)| *known == clause.to_string() && text.contains(words))
 }
 
-/// A card turns red and isn't lit, so these are the words that prove a clause there.
-fn on_cards() -> [(&'static str, String); 8] {
+/// A wire turns red and isn't lit, so these are the words that prove a clause there.
+fn on_cards() -> [(&'static str, String); 5] {
     let text = &EN.programs;
     [
         ("key order gone", text.not_written.into()),
-        ("prints no-node at c4", text.heard("web", "no-node")),
-        ("prints FAILURE at c2", text.refused.into()),
-        ("prints running at c2", text.read("running")),
-        ("prints db at c2", text.heard("db", "no-node")),
-        ("prints node-a at c3", text.heard("db", "node-a")),
-        ("prints Error at c4", text.timed_out.into()),
-        ("happened watcher-compacted", text.watch_ended.into()),
+        ("prints FAILURE at c2", "AlreadyExists".into()),
+        ("prints FAILURE at c5", "409 Conflict".into()),
+        ("prints Error at c4", "timeout".into()),
+        ("happened watcher-compacted", text.compacted.into()),
     ]
 }
 

@@ -2,7 +2,7 @@
 //! exports all call it, and only differ in what they pass.
 //!
 //! ```text
-//! layouts    place the widgets: the ring, the rows, the store, terms, roles and members
+//! layouts    place the widgets: the ring, the rows, the lanes, a member and its close-ups, programs, and the diagrams of lessons
 //! handles    what can be clicked or dragged, and the `gesture` that it makes
 //! widgets    one drawing of each thing, from its data and a rectangle
 //! read       as much of each member as the picture has room for, as plain values

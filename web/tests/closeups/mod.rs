@@ -38,7 +38,7 @@ use figures::{
         disks::Disks,
         inside::watchers::Group,
     },
-    scene::{Hue, Shape, Style},
+    scene::{ElementKind, Hue, Inner, Shape, Style},
 };
 use model::{state::lab::Lab, text::Words};
 use web::views::pictures::{details::Detail, inside::Tables};
@@ -55,7 +55,7 @@ fn layers(part: Part) -> &'static [CloseUpLayer] {
         Part::KeyIndex => &[First, Tree, Versions],
         Part::Database => &[Tree, File, Buckets],
         Part::Watchers => &[First, Lookup],
-        Part::Leases => &[First, Heap],
+        Part::Leases => &[First, Lifetime, Heap],
         Part::Txn => &[First, Branches],
     }
 }
@@ -422,17 +422,17 @@ fn only_the_leader_knows_how_long_a_lease_lives() {
         );
         let heap = self::sheet(&timeline, id, Part::Leases, &layer(CloseUpLayer::Heap));
         assert_eq!(texts(&heap).contains(&EN.closeup.no_heap), id != leader, "the heap");
-        assert_eq!(
-            sheet
-                .scene
-                .elements
-                .iter()
-                .flat_map(|it| &it.aliases)
-                .filter(|it| it.starts_with("job/"))
-                .count(),
-            1
-        );
-        shows(&sheet, &["TTL 30 s"]);
+        // every close-up has the same rows
+        let rows = MachineId::first(3).map(|member| {
+            let time = sheet.scene.elements.iter().find(|it| {
+                matches!(it.id.kind, ElementKind::Inner(Inner::Lease(_)))
+                    && it.id.member == Some(member)
+            });
+            Vec::from_iter(time.expect("its lease").texts()).concat()
+        });
+        let expected = MachineId::first(3)
+            .map(|it| if it == leader { EN.store.lease_short(10) } else { EN.inside.ttl(10) });
+        assert_eq!(Vec::from_iter(rows), Vec::from_iter(expected));
     }
 }
 

@@ -179,11 +179,11 @@ fn a_watcher_catches_up_becomes_a_victim_and_comes_back() {
 #[test]
 fn a_lease_is_kept_alive_and_then_ends() {
     let mut visitor = Visitor::open(Part::Leases);
-    visitor.click(Grant, &["Lease A", "granted"]);
+    visitor.click(Grant, &["Lease A", EN.closeup.not_counting]);
     visitor.click(Attach, &["toy"]);
-    visitor.click(LetTimePass, &[&EN.closeup.left("5.8 s")]);
-    visitor.click(KeepAlive, &["keepalive"]);
-    visitor.click(SkipToEnd, &["revoked", &EN.closeup.keys_deleted(1)]);
+    visitor.click(LetTimePass, &[&EN.store.lease_short(6)]);
+    visitor.click(KeepAlive, &[&EN.store.lease_short(10)]);
+    visitor.click(SkipToEnd, &["revoked", "toy"]);
 }
 
 #[test]
@@ -233,5 +233,5 @@ fn the_buttons_stay_with_the_chosen_lease() {
     let at = unused_lease(visitor.tab.state.lab.timeline().world());
     visitor.tab.hand(GestureMsg::Choose(Part::Leases, Choice { at, ..Choice::default() }));
     visitor.click(Attach, &["toy"]);
-    visitor.click(Revoke, &["revoked", &EN.closeup.keys_deleted(1)]);
+    visitor.click(Revoke, &["revoked", "toy"]);
 }

@@ -29,7 +29,11 @@ use engine::{
 use figures::{
     layouts::closeup::CloseUp,
     read::{
-        closeup::{lease_chart::LeaseChart, pages::PageUse},
+        closeup::{
+            lease::ChosenLease,
+            lifetime::{CountdownEnd, Lifetime},
+            pages::PageUse,
+        },
         entry::label::{self, Label},
         inside::watchers::is_watched,
     },
@@ -94,12 +98,12 @@ impl Checks {
                 self.segments(close_up, machine);
                 self.records(close_up, machine);
             }
+            (Part::Leases, _) => self.leases(close_up, lab, machine),
             (_, None) => {}
             (Part::Raft, Some(server)) => self.raft(close_up, world, server),
             (Part::KeyIndex, Some(server)) => self.key_index(close_up, server.store()),
             (Part::Database, Some(server)) => self.database(close_up, machine, server),
             (Part::Watchers, Some(server)) => self.watchers(close_up, server),
-            (Part::Leases, Some(server)) => self.leases(close_up, lab, machine, server),
             (Part::Txn, Some(_)) => {}
         }
 
@@ -301,29 +305,40 @@ impl Checks {
         }
     }
 
-    fn leases(&mut self, close_up: &CloseUp, lab: &Lab, machine: &Machine, server: &EtcdServer) {
-        let (timeline, lessor) = (lab.timeline(), server.lessor());
-        for (id, label) in named(close_up, "revoked ") {
-            self.that("revoked", label, lessor.lookup(id.parse().unwrap()).is_none());
-        }
-        if !lessor.is_primary() {
-            return;
-        }
-
-        // a line is put together from decisions, and has to end where the lessor is
-        let has_true_clock =
-            !timeline.acts().iter().any(|it| matches!(it.action, Action::ClockRate { .. }));
-        let chart = LeaseChart::new(timeline, &lab.steps().leases, machine.id, lessor, None, 3);
-        for line in chart.lines.iter().filter(|it| it.revoked.is_none()) {
-            let Some(name) = close_up.scene.find(&Inner::Lease(line.id).of(machine.id)) else {
+    fn leases(&mut self, close_up: &CloseUp, lab: &Lab, opened: &Machine) {
+        let (timeline, world) = (lab.timeline(), lab.timeline().world());
+        for element in &close_up.scene.elements {
+            let ElementKind::Inner(Inner::Lease(id)) = element.id.kind else { continue };
+            let machine = element.id.member.and_then(|it| world.machine(it)).expect("its member");
+            let Some(server) = &machine.server else { continue };
+            let lease = server.lessor().lookup(id).expect("a member that shows a lease has it");
+            let Some(left) = lease.expiry.map(|it| it.since(machine.clock(timeline.now()))) else {
+                self.that("not counting", element, text(element).starts_with("TTL"));
                 continue;
             };
-            let left = lessor
-                .lookup(line.id)
-                .and_then(|it| it.expiry)
-                .map(|it| it.since(machine.clock(timeline.now())));
-            let end = line.stretches.last().and_then(|it| it.points.last()).map(|it| it.left);
-            self.that("time left", name, line.left == left && (end == left || !has_true_clock));
+            let seconds = left.us().div_ceil(1_000_000) as i64;
+            let numbers =
+                text(element).split(' ').filter_map(|it| it.parse::<i64>().ok()).sum::<i64>();
+            self.that("time left", element, numbers == seconds);
+
+            // a lifetime is put together from decisions, and has to end where the lessor is
+            let has_true_clock =
+                !timeline.acts().iter().any(|it| matches!(it.action, Action::ClockRate { .. }));
+            let chosen = ChosenLease { id, ttl: lease.ttl, key: None, key_count: 0, revoked: None };
+            let all = Lifetime::read(timeline, lab.steps(), machine.id, &chosen).countdowns;
+            let last = all.last().expect("it counts");
+            let before = last.points[last.points.len() - 2];
+            let is_smooth = before.left.since(last.last().at.since(before.at)) == left;
+            let is_true = (last.member, last.term, last.end)
+                == (machine.id, server.term(), CountdownEnd::Running);
+            self.that("lifetime", element, is_true && (is_smooth || !has_true_clock));
+        }
+        for (member, note) in
+            named(close_up, "note n").into_iter().filter(|(_, it)| text(it) == "revoked")
+        {
+            let log = &lab.steps().leases;
+            let has_revoked = log.revocations.iter().any(|it| it.member.0.to_string() == member);
+            self.that("revoked", note, has_revoked && note.id.member == Some(opened.id));
         }
     }
 }
@@ -364,7 +379,7 @@ fn nothing_that_is_drawn_is_false_in_random_runs_with_faults() {
         checks.all(&lab, lab.timeline().world().machine(MachineId(1)).unwrap());
     }
     assert_eq!(checks.lies, [""; 0]);
-    assert_eq!(checks.counts.len(), 22, "every kind has come up: {:?}", checks.counts);
+    assert_eq!(checks.counts.len(), 24, "every kind has come up: {:?}", checks.counts);
 }
 
 #[test]

@@ -2,9 +2,8 @@
 
 use super::{DESKTOP, PHONE, after, assert_legible, texts};
 use crate::support::words::EN;
-use figures::scene::Theme;
-use model::{present::tools::history::HistoryCache, text::Words};
-use web::views::pictures::lanes::history;
+use figures::{layouts::lanes::history, read::history::HistoryCache, scene::Theme};
+use model::text::Words;
 
 #[test]
 fn a_stale_read_stands_after_the_write_that_it_misses() {
@@ -13,7 +12,10 @@ fn a_stale_read_stands_after_the_write_that_it_misses() {
     );
     let view = HistoryCache::default().view(tab.state.lab.timeline(), &None);
     for size in [DESKTOP, PHONE] {
-        let scene = history::scene(Words::EN, Theme::estimated(), &view, size);
+        let scene =
+            history::scene(Words::EN.pictures(), Theme::estimated(), &view, size, &|text| {
+                Words::EN.engine(text)
+            });
         assert_legible(&scene, "stale");
         for words in ["you", "c2", "put owl", &EN.lanes.stale("dog")] {
             assert!(texts(&scene).contains(&words), "{words}: {:?}", texts(&scene));
@@ -27,7 +29,10 @@ fn each_operation_has_its_value_and_a_point_within_its_bar() {
     let view = HistoryCache::default().view(tab.state.lab.timeline(), &None);
     assert_eq!(view.rows.len(), 12);
     for size in [DESKTOP, PHONE] {
-        let scene = history::scene(Words::EN, Theme::estimated(), &view, size);
+        let scene =
+            history::scene(Words::EN.pictures(), Theme::estimated(), &view, size, &|text| {
+                Words::EN.engine(text)
+            });
         assert_legible(&scene, "a load");
         let names =
             texts(&scene).into_iter().filter(|it| it.starts_with("put ") || it.contains("→ "));

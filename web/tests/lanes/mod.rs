@@ -15,20 +15,21 @@ use engine::{
     sim::{Loss, Peer},
 };
 use figures::{
-    read::{intent::Phrase, narration::Remark},
+    layouts::lanes::scene,
+    read::{
+        intent::Phrase,
+        lanes::{
+            Activity, LanesView, Scope, Wait,
+            episode::EpisodeKind,
+            message::{End, Gist},
+        },
+        narration::Remark,
+    },
     scene::{Element, Rect, Scene, Theme},
 };
 use model::{
-    present::pictures::lanes::{
-        Activity, LanesView, Wait,
-        episode::EpisodeKind,
-        message::{End, Gist},
-    },
-    state::{
-        lab::composer::unused_lease,
-        msg::Msg,
-        ui::lanes::{LanesMsg, Scope},
-    },
+    present::stage,
+    state::{lab::composer::unused_lease, msg::Msg, ui::lanes::LanesMsg},
     text::Words,
 };
 use std::collections::BTreeSet;
@@ -50,11 +51,11 @@ fn after(lines: &str) -> Tab {
 }
 
 fn view(tab: &Tab) -> LanesView<'_> {
-    LanesView::new(&tab.state.lab, &tab.state.ui.lanes)
+    stage::lanes(&tab.state)
 }
 
 fn draw(words: Words, view: &LanesView, size: (i32, i32)) -> Scene {
-    lanes::scene(words, Theme::estimated(), view, &frame(view.lab.timeline()), size)
+    scene(words.pictures(), Theme::estimated(), view, &frame(view.run.timeline), size)
 }
 
 fn texts(scene: &Scene) -> Vec<&str> {

@@ -8,19 +8,18 @@ use engine::{
     sim::{Body, Event, Packet, PacketId, Peer, timeline::Timeline},
 };
 use figures::{
-    read::intent::Phrase,
+    layouts::lanes::chart::Chart,
+    read::{
+        intent::Phrase,
+        lanes::{
+            LanesChoice, LanesView, Scope,
+            message::{Emphasis, Gist},
+        },
+    },
     scene::{ElementKind, Point, Scene, Shape, Theme},
 };
-use model::{
-    present::pictures::lanes::{
-        LanesView,
-        message::{Emphasis, Gist},
-    },
-    state::ui::lanes::{LanesState, Scope},
-    text::Words,
-};
+use model::{present::stage::recording, text::Words};
 use std::collections::BTreeMap;
-use web::views::pictures::lanes::chart::Chart;
 
 /// Lets a copy catch up with a run, and notes each packet as it was sent.
 fn packets(timeline: &Timeline, copy: &mut Timeline, all: &mut BTreeMap<PacketId, Packet>) {
@@ -67,7 +66,11 @@ fn check_arrows(
     packets: &BTreeMap<PacketId, Packet>,
     context: &str,
 ) -> usize {
-    let mut chart = Chart::new(Words::EN, Theme::estimated(), (scene.width, scene.height));
+    let mut chart = Chart::new(
+        Words::EN.pictures(),
+        Chart::theme_for(Theme::estimated(), scene.width),
+        (scene.width, scene.height),
+    );
     for peer in &view.lanes {
         if let Peer::Client(client) = peer {
             chart.make_room_for(*client, &view.names);
@@ -84,7 +87,8 @@ fn check_arrows(
             })
             .expect("its lane");
         point.x == chart.x(view.scale.share(at))
-            && (point.y - lane.rect.center_y()).abs() <= chart.theme.button_height / 2
+            && (point.y - lane.text_places().next().expect("its figure").center_y()).abs()
+                <= chart.theme.button_height / 2
     };
 
     let mut whole = 0;
@@ -103,7 +107,7 @@ fn check_arrows(
         );
 
         if let Shape::Arrow(_) = element.shape {
-            let arrival = view.lab.timeline().moment(message.ended().unwrap()).unwrap();
+            let arrival = view.run.timeline.moment(message.ended().unwrap()).unwrap();
             assert!(
                 matches!(arrival.event, Event::Deliver { packet: id, .. } if id == packet.id),
                 "{context}"
@@ -134,15 +138,15 @@ fn every_arrow_is_a_recorded_message_and_no_label_covers_another() {
             );
 
             look += 1;
-            let mut state = LanesState::default();
-            state.scope = if look % 11 == 0 { Scope::WholeRun } else { Scope::Latest };
-            state.shows_others = look % 7 == 0;
+            let scope = if look % 11 == 0 { Scope::WholeRun } else { Scope::Latest };
+            let mut state =
+                LanesChoice { scope, shows_others: look % 7 == 0, ..LanesChoice::default() };
             if look % 5 == 0 {
-                state.zooms.extend(LanesView::new(lab, &state).scale.zoomed(None));
+                state.zoom = LanesView::new(recording(lab), &state).scale.zoomed(None);
             }
 
             let (view, context) =
-                (LanesView::new(lab, &state), format!("run {number}, look {look}"));
+                (LanesView::new(recording(lab), &state), format!("run {number}, look {look}"));
             let [size, other] = if look % 3 == 0 { [PHONE, DESKTOP] } else { [DESKTOP, PHONE] };
             let scene = draw(Words::EN, &view, size);
             arrows += check_arrows(&view, &scene, &all, &context);

@@ -4,33 +4,44 @@ mod truth;
 
 use crate::support::{
     tab::{Tab, lesson},
-    words::{ANY, EN, N3, fill_gap, has_phrase},
+    words::{EN, N3, fill_gap, has_phrase},
 };
 use account::survey::{new_client, servers};
-use engine::base::Time;
-use figures::scene::{
-    Element, ElementKind, Layer, Rect, Scene, Shape, StorePart, TYPE_SIZE, Theme,
-};
-use model::{
-    present::pictures::programs::{
-        Card, ProgramView, ProgramsView,
-        actions::{ClientAction, Work},
-        chart::{LaneSubject, Milestone},
-        history::ClientHistory,
+use engine::{base::Time, lab::lesson::CloseUpLayer};
+use figures::{
+    layouts::programs::ProgramsPicture,
+    read::programs::{
+        ProgramView, ProgramsView,
+        chart::{Milestone, OutageKind},
         traffic::TrafficKind,
     },
-    state::{State, msg::LessonMsg},
+    scene::{Element, ElementKind, Hue, Rect, Scene, Shape, StorePart, TYPE_SIZE, Theme},
+};
+use model::{
+    present::programs::actions::{ClientAction, Work},
+    state::{
+        State,
+        msg::{GestureMsg, LessonMsg, Msg},
+    },
     text::Words,
 };
-use web::views::pictures::programs::ProgramsPicture;
+use web::views::figure::FigurePainter;
 
 const LAPTOP: (i32, i32) = (926, 558);
 const SLIDE: (i32, i32) = (860, 376);
 const PHONE: (i32, i32) = (358, 385);
 const ROOMS: [(i32, i32); 3] = [LAPTOP, SLIDE, PHONE];
 
+fn painter() -> FigurePainter {
+    FigurePainter::new(Words::EN, Theme::estimated())
+}
+
 fn picture(state: &State, room: (i32, i32)) -> ProgramsPicture {
-    ProgramsPicture::new(Words::EN, Theme::estimated(), state, &mut ClientHistory::default(), room)
+    painter().programs(state, room).expect("it has steps")
+}
+
+fn open(tab: &mut Tab, layer: CloseUpLayer) {
+    tab.send(Msg::Gesture(GestureMsg::OpenLayer(layer)));
 }
 
 fn after(lines: &str) -> Tab {
@@ -113,26 +124,26 @@ fn a_frozen_holder_turns_red_when_its_lease_ends() {
         lines(&tab),
         [queued("job/", 1, EN.programs.holds[0]), queued("job/", 2, EN.programs.waits)]
     );
-    assert!(view(&tab).shown().all(|program| !program.is_wrong()));
+    assert!(view(&tab).shown.iter().all(|program| !program.is_wrong()));
 
     tab.script("run 2500ms");
-    assert_shows(&tab, LAPTOP, &[EN.programs.wrong_for, "c1 is frozen"]);
-    assert!(has_phrase(&lines(&tab)[0], &queued("job/", 1, EN.programs.expired_at)));
-    let view = view(&tab);
-    let beliefs =
-        view.shown().map(|it| (it.belief.as_ref().unwrap().sentence.to_string(), it.is_wrong()));
+    assert_shows(&tab, LAPTOP, &[EN.programs.wrong, EN.programs.frozen]);
+    assert_eq!(lines(&tab)[0], queued("job/", 1, EN.programs.expired));
+    let ProgramsPicture { view, chart, .. } = picture(&tab.state, LAPTOP);
+    let beliefs = view
+        .shown
+        .iter()
+        .map(|it| (it.belief.as_ref().unwrap().sentence.to_string(), it.is_wrong()));
     assert_eq!(
         Vec::from_iter(beliefs),
         [("I have the lock.".into(), true), ("I have the lock.".into(), false)]
     );
 
     // the belief is wrong from the moment at which the key went
-    let (ended, milestone) = view.chart.as_ref().unwrap().milestone.unwrap();
-    let wrong_for = view.cards[0].programs[0].wrong_for.unwrap();
-    assert_eq!(
-        (milestone, ended + wrong_for),
-        (Milestone::LeaseEnded, tab.state.lab.timeline().now())
-    );
+    let chart = chart.expect("both have beliefs");
+    let wrong = chart.lanes[0].stretches.iter().find(|it| it.is_wrong).expect("a red bar");
+    assert_eq!(chart.milestone, Some((wrong.start, Milestone::LeaseEnded(1))));
+    assert_eq!(Vec::from_iter(chart.outages.iter().map(|it| it.kind)), [OutageKind::Frozen]);
 }
 
 #[test]
@@ -160,50 +171,96 @@ fn a_key_that_you_put_under_a_lock_holds_it() {
 }
 
 #[test]
-fn two_versions_stand_side_by_side_in_every_room() {
-    let tab = after("c2: program election a; c2: program election b; run 1s; isolate c2; run 9s");
-    for room in ROOMS {
-        let scene = picture(&tab.state, room).scene;
-        let title = |letter| {
-            let name = EN.programs.program(letter);
-            scene.elements.iter().find(|it| it.texts().eq([&name])).expect(&name).rect
-        };
-        assert_eq!(title("A").top, title("B").top);
-        assert_shows(
-            &tab,
-            room,
-            &["s.Done()", "I'm the leader.", "I've stopped.", EN.programs.cut_off],
-        );
-        assert_eq!(flaws(&scene), [""; 0]);
+fn a_late_write_is_red_and_a_fenced_one_is_refused() {
+    for (fencing, value, is_written) in [("off", "cat", true), ("on", "dog", false)] {
+        let mut tab = after(&format!(
+            "rule lock-fencing {fencing}; put pet owl; c2: work job pet cat --ttl=3 --takes=2s; run 500ms; \
+             c3: work job pet dog --ttl=3 --takes=1s; run 900ms; pause c2; run 6s; resume c2; run 1s"
+        ));
+        open(&mut tab, CloseUpLayer::Beliefs);
+        for room in ROOMS {
+            let ProgramsPicture { chart, scene, .. } = picture(&tab.state, room);
+            let chart = chart.expect("both have had beliefs");
+            let [write] = &chart.lanes[0]
+                .writes
+                .iter()
+                .filter(|it| &*it.key == b"pet")
+                .collect::<Vec<_>>()[..]
+            else {
+                panic!("{chart:?}")
+            };
+            assert_eq!((write.is_wrong, write.revision.is_some()), (true, is_written));
+            let last = chart.keys[0].changes.last().and_then(|it| it.value.as_deref());
+            assert_eq!(last, Some(value.as_bytes()));
+            let red = scene
+                .elements
+                .iter()
+                .filter(|it| matches!(it.shape, Shape::Connector(_)) && it.hue == Hue::Alarm);
+            assert_eq!((red.count(), flaws(&scene)), (1, Vec::new()));
+            assert_eq!(texts(&scene).contains(&EN.programs.not_written.into()), !is_written);
+        }
     }
 }
 
 #[test]
-fn a_plain_client_says_what_it_did_or_heard_last() {
+fn two_versions_are_both_drawn_in_every_room() {
+    let mut tab =
+        after("c2: program election a; c2: program election b; run 1s; isolate c2; run 9s");
+    for layer in [CloseUpLayer::First, CloseUpLayer::Beliefs] {
+        open(&mut tab, layer);
+        for room in ROOMS {
+            assert_shows(&tab, room, &["A · c2", "B · c2", "leader", EN.programs.cut_off]);
+            assert_eq!(flaws(&picture(&tab.state, room).scene), [""; 0]);
+        }
+    }
+}
+
+#[test]
+fn a_plain_client_holds_what_it_has_written_read_or_heard() {
     let mut tab = after("c2: watch pet; run 100ms");
     let text = &EN.programs;
-    for (line, shown) in [
+    let held = |tab: &Tab| {
+        let copies = view(tab).shown.into_iter().flat_map(|it| it.held);
+        Vec::from_iter(copies.map(|it| (it.revision, it.value.map(|value| value.to_vec()))))
+    };
+    let (cat, dog) = (Some(b"cat".to_vec()), Some(b"dog".to_vec()));
+    for (line, shown, copies) in [
         (
             "only-if mod pet = 0 then put pet cat",
-            [
-                text.created("pet").as_str(),
-                &[text.is_missing, text.yes].join(" "),
-                &text.heard("pet", "cat"),
-            ],
+            [text.is_missing, text.yes].join(" "),
+            [(2, &cat), (2, &cat)],
         ),
         (
-            "only-if mod pet = 9 then put pet dog",
-            [text.refused, &[&text.still(9), text.no].join(" "), "cat"],
+            "only-if mod pet = 9 then put pet owl",
+            [&text.write_if(9), text.no].join(" "),
+            [(2, &cat), (2, &cat)],
         ),
-        ("get pet", [&text.read("cat"), "get pet", "revision"]),
-        ("del pet", [text.answered, &text.heard_delete("pet"), &text.is_deleted("pet")]),
-        (
-            "crash n1; crash n2; put pet owl",
-            [text.timed_out, text.no_majority, &text.down("n1 and n2")],
-        ),
+        ("c3: put pet dog; cancel c3; get pet --rev=2", text.copy_of(2), [(2, &cat), (3, &dog)]),
+        ("del pet", text.is_deleted("pet"), [(2, &cat), (4, &None)]),
+        ("crash n1; crash n2; put pet owl", text.no_majority.into(), [(2, &cat), (4, &None)]),
     ] {
         tab.script(&format!("{line}; run 50ms"));
-        assert_shows(&tab, LAPTOP, &shown);
+        assert_shows(&tab, LAPTOP, &[&shown]);
+        assert_eq!(
+            held(&tab)[..2],
+            copies.map(|(revision, value)| (revision, value.clone())),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn the_api_server_refuses_an_old_copy_by_itself_and_writes_a_current_one() {
+    for (knob, is_written, shown) in
+        [(1, false, "409 Conflict"), (2, false, "409 Conflict"), (3, true, "OK")]
+    {
+        let tab = Tab::open(&format!("lesson=31-kubectl-apply.5&figure=2&knob={knob}"));
+        let update = view(&tab).band.and_then(|it| it.update).expect("an update");
+        assert_eq!(
+            (update.client, update.held, update.is_written),
+            (2, knob + 1, Some(is_written))
+        );
+        assert_shows(&tab, LAPTOP, &[shown]);
     }
 }
 
@@ -224,25 +281,25 @@ fn a_request_travels_down_and_its_answer_up() {
 #[test]
 fn the_history_is_the_same_if_it_is_read_in_parts() {
     let mut tab = after("c2: program discovery a; run 2s");
-    let mut history = ClientHistory::default();
-    let mut read = |tab: &Tab| {
-        ProgramsPicture::new(Words::EN, Theme::estimated(), &tab.state, &mut history, LAPTOP).view
-    };
+    let mut painter = painter();
     for line in ["isolate c2; run 8s", "heal; run 1s", "cancel c2; run 1s"] {
         tab.script(line);
-        assert_eq!(read(&tab), view(&tab), "{line}");
+        let (kept, fresh) =
+            (painter.programs(&tab.state, LAPTOP).unwrap(), picture(&tab.state, LAPTOP));
+        assert_eq!((kept.view, kept.chart), (fresh.view, fresh.chart), "{line}");
     }
 
     // a program that was stopped keeps its lane
-    let chart = view(&tab).chart.unwrap();
-    assert!(matches!(chart.lanes[0].subject, LaneSubject::Program(id, _) if id.client == 2));
-    let stretches = chart.lanes[0].stretches.iter().map(|it| (it.text.to_string(), it.is_wrong));
+    let chart = picture(&tab.state, LAPTOP).chart.unwrap();
+    assert_eq!(chart.lanes[0].program.client, 2);
+    let stretches =
+        chart.lanes[0].stretches.iter().map(|it| (it.sentence.to_string(), it.is_wrong));
     assert_eq!(
         Vec::from_iter(stretches),
         [("I have to register.", false), ("I'm registered.", false), ("I'm registered.", true)]
             .map(|(text, is_wrong)| (text.to_string(), is_wrong))
     );
-    assert_eq!(chart.milestone.unwrap().1, Milestone::LeaseEnded);
+    assert_eq!(chart.milestone.unwrap().1, Milestone::LeaseEnded(2));
 }
 
 #[test]
@@ -252,17 +309,9 @@ fn every_line_of_the_menus_does_what_it_says() {
         tab.type_line(&work.line(new_client(tab.state.lab.timeline().world())));
     }
     tab.script("run 2500ms");
-    assert_shows(
-        &tab,
-        LAPTOP,
-        &[
-            &fill_gap(EN.programs.sent, "all", 600),
-            EN.programs.heard(ANY, "").trim_end(),
-            "work job",
-        ],
-    );
+    assert_shows(&tab, LAPTOP, &[&fill_gap(EN.programs.sent, "all", 600), EN.ring.event, "lock"]);
 
-    let program = |tab: &Tab| view(tab).shown().find(|it| it.id.client == 2).cloned().unwrap();
+    let program = |tab: &Tab| view(tab).shown.iter().find(|it| it.id.client == 2).cloned().unwrap();
     for is_hindered in [true, false] {
         for action in ClientAction::possible(&program(&tab)) {
             tab.type_line(&action.line(tab.state.lab.timeline().world(), 2));
@@ -284,14 +333,12 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
         let ProgramsPicture { view, scene, .. } = picture(&tab.state, room);
         assert_eq!(flaws(&scene), [""; 0], "{room:?}");
         assert_eq!((scene.width, scene.height), room);
-        assert_eq!(view.shown().count() + view.hidden.len(), 11);
+        assert_eq!(view.shown.iter().count() + view.hidden.len(), 11);
         let hidden_keys = view.etcd.store.as_ref().expect("a store").hidden_keys;
         assert_eq!(view.etcd.keys.len() + hidden_keys, stored);
 
         let counts = [EN.programs.more_clients(view.hidden.len()), EN.store.more_keys(hidden_keys)];
         assert_shows(&tab, room, &[&counts[0], &counts[1], "c2"]);
-        let cards = scene.elements.iter().filter(|it| it.id.kind.layer() == Layer::Ground);
-        assert!(cards.into_iter().all(|it| it.rect.width() >= 7 * TYPE_SIZE));
     }
 }
 
@@ -339,15 +386,19 @@ fn in_the_kubernetes_lessons_your_commands_are_etcdctls_and_bypass_the_api_serve
 
         for room in ROOMS {
             let ProgramsPicture { view, scene, .. } = picture(&tab.state, room);
-            let names = |card: &Card| (card.programs[0].id.client, card.name.clone());
-            assert_eq!(view.cards.last().map(names), Some((1, Some("etcdctl".into()))));
+            let last = view.shown.last().expect("your client");
+            assert_eq!(
+                (last.id.client, last.name.as_deref()),
+                (1, Some("etcdctl")),
+                "{address} in {room:?}"
+            );
             assert_eq!(flaws(&scene), [""; 0], "{address} in {room:?}");
 
             let rect = |name: &str| {
                 let is_it = |it: &&Element| matches!(&it.id.kind, ElementKind::Detail { name: own, .. } if own == name);
                 scene.elements.iter().find(is_it).expect(name).rect
             };
-            assert!(rect("band").right < rect("c1.0").left, "{address} in {room:?}");
+            assert!(rect("bar").right < rect("menu c1.0").left, "{address} in {room:?}");
         }
     }
 }
@@ -361,14 +412,14 @@ fn no_part_of_kubernetes_sends_or_hears_what_it_cannot() {
                 tab.lesson(msg);
                 tab.wait(60_000.0);
 
-                for card in view(&tab).cards.iter().filter(|card| !card.bypasses_band) {
-                    let ProgramView { command, traffic, .. } = &card.programs[0];
+                for program in view(&tab).all().filter(|it| !it.bypasses_band) {
+                    let ProgramView { command, traffic, .. } = program;
                     let is_etcdctls = ["snapshot", "compaction", "--consistency"];
                     assert!(!is_etcdctls.iter().any(|it| command.contains(it)), "{name}.{step}");
 
                     let unbound = TrafficKind::Event(Some("no-node".into()));
                     let hears_unbound = traffic.as_ref().is_some_and(|it| it.kind == unbound);
-                    let is_kubelet = card.name.as_deref() == Some("kubelet");
+                    let is_kubelet = program.name.as_deref() == Some("kubelet");
                     assert!(!(is_kubelet && hears_unbound), "{name}.{step}");
                 }
             }

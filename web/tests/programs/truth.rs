@@ -1,6 +1,6 @@
 //! Over random runs, each belief, key and lease in the picture is checked against the engine.
 
-use super::{ROOMS, after, flaws, texts};
+use super::{ROOMS, after, flaws, open, painter, texts};
 use account::survey::servers;
 use engine::{
     base::{Rng, Sink},
@@ -9,23 +9,22 @@ use engine::{
         mvcc::{KeyRange, KeyValue, RangeOptions},
         server::EtcdServer,
     },
-    lab::insight::programs,
+    lab::{insight::programs, lesson::CloseUpLayer},
     sim::World,
 };
 use figures::{
-    read::store::History,
-    scene::{Hue, Style, Theme},
-};
-use model::{
-    present::pictures::programs::{
-        ProgramView,
-        history::ClientHistory,
-        store::{Etcd, KeyView},
+    layouts::programs::ProgramsPicture,
+    read::{
+        programs::{
+            ProgramView,
+            store::{Etcd, KeyView},
+        },
+        store::History,
     },
-    text::Words,
+    scene::Hue,
 };
+use model::text::Words;
 use std::collections::BTreeMap;
-use web::views::pictures::programs::ProgramsPicture;
 
 fn random_line(rng: &mut Rng) -> String {
     let (client, member, number) = (1 + rng.below(4), 1 + rng.below(3), rng.below(1000));
@@ -74,7 +73,6 @@ fn check_belief(world: &World, server: &EtcdServer, program: &ProgramView) -> Op
     let (_, running) =
         client.commands().find(|(id, _)| Some(*id) == program.id.command).expect("it runs");
     assert_eq!(program.is_paused, client.is_paused());
-    assert!(belief.is_wrong || program.wrong_for.is_none());
 
     if let Some(state) = running.program()?.example() {
         assert_eq!(belief.example, Some(state.example));
@@ -138,6 +136,18 @@ fn check_key(
     "leased key"
 }
 
+/// A lane that goes on ends with what its program believes now.
+fn check_lanes(ProgramsPicture { view, chart, .. }: &ProgramsPicture) {
+    for lane in chart.iter().flat_map(|it| &it.lanes) {
+        let last = lane.stretches.last().filter(|it| it.end.is_none());
+        let belief = view.all().find(|it| it.id == lane.program).and_then(|it| it.belief.as_ref());
+        assert_eq!(
+            last.map(|it| (&it.sentence, it.is_wrong)),
+            belief.map(|it| (&it.sentence, it.is_wrong))
+        );
+    }
+}
+
 fn check_count(server: &EtcdServer, etcd: &Etcd) {
     let shown = etcd.keys.iter().filter(|key| key.value.is_some()).count();
     assert_eq!(shown + etcd.store.as_ref().expect("a store").hidden_keys, read(server, b"").len());
@@ -147,7 +157,7 @@ fn check_count(server: &EtcdServer, etcd: &Etcd) {
 fn each_belief_key_and_lease_agrees_with_the_engine() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     for run in 0..sweep::size(24, 300) {
-        let (mut rng, mut history) = (Rng::stream(run, "programs", 0), ClientHistory::default());
+        let (mut rng, mut painter) = (Rng::stream(run, "programs", 0), painter());
         let mut tab = after("");
         let mut lines = String::new();
         for _ in 0..24 {
@@ -156,12 +166,18 @@ fn each_belief_key_and_lease_agrees_with_the_engine() {
             lines += &format!("{line}; ");
 
             let room = ROOMS[rng.below(3) as usize];
+            open(&mut tab, CloseUpLayer::Beliefs);
+            let over_time = painter.programs(&tab.state, room).expect("it has steps");
+            assert_eq!(flaws(&over_time.scene), [""; 0], "{room:?} {lines}");
+            check_lanes(&over_time);
+
+            open(&mut tab, CloseUpLayer::First);
             let ProgramsPicture { view, scene, .. } =
-                ProgramsPicture::new(Words::EN, Theme::estimated(), &tab.state, &mut history, room);
+                painter.programs(&tab.state, room).expect("it has steps");
             assert_eq!(flaws(&scene), [""; 0], "{room:?} {lines}");
             let red =
-                scene.elements.iter().filter(|it| (it.style, it.hue) == (Style::Soft, Hue::Alarm));
-            assert_eq!(red.count(), view.shown().filter(|it| it.is_wrong()).count());
+                scene.elements.iter().filter(|it| it.classes == "belief" && it.hue == Hue::Alarm);
+            assert_eq!(red.count(), view.shown.iter().filter(|it| it.is_wrong()).count());
 
             let world = tab.state.lab.timeline().world();
             let newest =
@@ -174,8 +190,7 @@ fn each_belief_key_and_lease_agrees_with_the_engine() {
             };
             check_count(server, &view.etcd);
             let lines = view.etcd.keys.iter().zip(keys.iter().flat_map(|it| &it.histories));
-            let beliefs =
-                view.shown().chain(&view.hidden).filter_map(|it| check_belief(world, server, it));
+            let beliefs = view.all().filter_map(|it| check_belief(world, server, it));
             for kind in
                 beliefs.chain(lines.map(|(it, history)| check_key(world, server, it, history)))
             {

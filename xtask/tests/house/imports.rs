@@ -369,8 +369,6 @@ const TRACE_READERS: [&str; 7] = [
     "explain/storage.rs",
     "explain/world.rs",
     "present/tools/why.rs",
-    // a recording has no bodies, so only its receiver's decisions tell what a message said
-    "present/pictures/lanes/message.rs",
 ];
 
 #[test]

@@ -339,17 +339,18 @@ async fn a_line_across_the_ring_in_the_hall_is_a_detour() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_empty_part_fills_itself_and_its_program_can_be_stopped() -> Answer {
+async fn a_watcher_and_a_lease_inside_a_member_can_be_stopped() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     browser.press("2").await?;
-    let labelled = |label| format!("[aria-label*='{label}']");
+    run(
+        &browser,
+        "put pet cat --endpoints=n2; c2: watch pet --endpoints=n2; lease grant 10; run 500ms",
+    )
+    .await?;
     for (selector, text, command) in [
-        (labelled(EN.handles.add_key).as_str(), "", "put pet cat --endpoints=n2"),
-        (&labelled(EN.play.add_watcher), "", "c2: watch pet --endpoints=n2"),
-        ("[data-thing^='n2/Watcher']", "c2", ""),
+        ("[data-thing^='n2/'][data-thing*='Watcher(']", "c2", ""),
         (".pointed button", EN.play.stop_reading, "pause c2"),
         (".pointed button", EN.play.read_on, "resume c2"),
-        (&labelled(EN.play.add_lease), "", "lease grant"),
         ("[data-thing^='n2/Lease(']", "", ""),
         (".pointed button", EN.play.renew, "c3: lease keep-alive"),
         (".pointed button", EN.play.stop_renewing, "pause c3"),

@@ -7,7 +7,7 @@ use e2e::{
     level::{learn, share, show},
     sight::HALL,
     story::{click, type_line},
-    words::{EN, fixed_part},
+    words::EN,
 };
 use engine::etcd::etcdctl::example::Recipe;
 use serde_json::Value;
@@ -205,18 +205,19 @@ async fn two_buttons_show_a_programs_mistake_in_your_own_cluster() -> Answer {
     let (_site, browser) = led(3, 7).await?;
     show(&browser, "programs").await?;
     browser.point_and_click("[data-picker=program]", "").await?;
-    browser.point_and_click(".popover button", EN.programs.recipe(Recipe::Discovery)).await?;
-    browser.until(&has_text(".programs", &EN.programs.program("B"))).await?;
-    browser
-        .point_and_click(&format!(".programs [aria-label$='{}']", EN.programs.whole_code), "")
-        .await?;
+    browser.point_and_click(".popover button", EN.program_menus.recipe(Recipe::Discovery)).await?;
+    browser.until(&has_text(".program-code", &EN.programs.program("B"))).await?;
+    click(&browser, EN.program_menus.whole_code).await?;
     browser.until("document.querySelectorAll('.go-code .here').length === 2").await?;
     browser.sees(".go-code .here", "for range alive").await?;
     browser.assert_no_barriers("the Go code").await?;
     browser.press("Escape").await?;
-    click(&browser, EN.programs.fault(Recipe::Discovery)).await?;
+    click(&browser, EN.program_menus.fault(Recipe::Discovery)).await?;
     browser.until(&has_text(".say h1", &EN.programs.mistaken(2))).await?;
-    browser.until(&has_text(".programs", fixed_part(EN.programs.expired_at))).await?;
+    browser.until(&has_text(".programs", EN.programs.expired)).await?;
+    browser.assert_no_barriers("what programs hold").await?;
+    browser.point_and_click(".programs [role=button]", EN.programs.beliefs).await?;
+    browser.until(&has_text(".programs", &EN.programs.lease_ends(2))).await?;
     browser.assert_no_barriers("programs").await?;
     browser.assert_quiet().await
 }

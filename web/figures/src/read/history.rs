@@ -1,8 +1,7 @@
 //! The History panel as values: the operations on one key, in an order that explains their answers, or the part that has none.
 
-use engine::base::stable_sort::Order;
 use engine::{
-    base::Bytes,
+    base::{Bytes, stable_sort::Order},
     lab::script::HISTORY_STEPS,
     sim::{
         MomentId,

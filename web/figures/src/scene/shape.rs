@@ -28,7 +28,6 @@ pub enum Shape {
     File(i32),
     /// Straight lines through at least two points, with a head at the end.
     Connector(Vec<Point>),
-    Hatch,
     /// A part of a circle, clockwise from the top.
     Arc {
         part: u64,
@@ -120,7 +119,6 @@ impl Shape {
                     + "Z"
             }
             Shape::Connector(ref points) => connector(points),
-            Shape::Hatch => hatch(x, y),
             Shape::Arc { part, whole } => {
                 // an arc that ends where it begins isn't drawn
                 let angle = TAU * (part as f64 / whole.max(1) as f64).min(0.999);
@@ -255,26 +253,10 @@ fn cross(x: f64, y: f64) -> String {
     format!("M-{x} -{y}L{x} {y}M{x} -{y}L-{x} {y}")
 }
 
-/// Slanted lines that fill a box, and a line at its right side.
-fn hatch(x: f64, y: f64) -> String {
-    let mut path = format!("M{x} -{y}V{y}");
-    // each line rises to the right, so the sum of its coordinates is constant
-    let mut sum = -x - y + HATCH;
-    while sum < x + y {
-        let left = (sum - y).max(-x);
-        let right = (sum + y).min(x);
-        path += &format!("M{left:.1} {:.1}L{right:.1} {:.1}", sum - left, sum - right);
-        sum += HATCH;
-    }
-    path
-}
-
 /// The length of an arrow's head, and of the tip of a callout or a living generation.
 const TIP: f64 = 6.0;
 /// Half the angle of an arrow's head, in radians.
 const HEAD_ANGLE: f64 = 0.45;
-/// The distance between two lines of a hatching, along its edge.
-const HATCH: f64 = 8.0;
 /// The length of the triangle that fills an arrow's head.
 const INNER_TIP: f64 = 4.5;
 /// An arrow's head points away from the place at this progress.

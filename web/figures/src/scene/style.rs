@@ -16,10 +16,9 @@ pub enum Style {
     Memory,
     /// An unseen area that can be clicked.
     Clear,
-    /// A card, one that matters less now, and one in focus.
+    /// A card, and one that matters less now.
     Card,
     Idle,
-    Lit,
     /// A card of the ring, and its shadow. A filter would be painted again for each frame.
     Raised,
     Shadow,
@@ -87,7 +86,6 @@ impl Style {
             Style::Veil => "is-veil",
             Style::Soft => "is-soft",
             Style::Clear => "is-clear",
-            Style::Lit => "is-lit",
             Style::Solid => "is-solid",
             Style::Tinted => "is-tinted",
             Style::Outlined => "is-outlined",

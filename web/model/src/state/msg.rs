@@ -16,10 +16,13 @@ use super::{
     ui::{Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options},
 };
 use account::Part;
-use engine::lab::lesson::CloseUpLayer;
 use engine::{
     base::{MachineId, Time},
-    lab::{insight::rehearsal::Setup, lesson::Lesson, script::Command},
+    lab::{
+        insight::rehearsal::Setup,
+        lesson::{CloseUpLayer, Lesson},
+        script::Command,
+    },
     sim::{ClientId, MomentId},
 };
 use figures::{

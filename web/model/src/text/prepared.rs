@@ -1,9 +1,8 @@
 //! The labels of prepared commands.
 
 use super::Words;
-use crate::present::offers::OfferKind;
 use crate::{
-    present::{menus::ClusterAction, prepared::Label},
+    present::{menus::ClusterAction, offers::OfferKind, prepared::Label},
     state::lab::experiment::Shortcut,
 };
 

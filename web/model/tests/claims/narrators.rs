@@ -11,9 +11,10 @@ use engine::{
     lab::script::TERMINAL,
     sim::{Scenario, timeline::Timeline},
 };
+use figures::read::lanes::{LanesChoice, LanesView};
 use model::{
-    present::{headline::Report, pictures::lanes::LanesView},
-    state::{lab::Lab, ui::lanes::LanesState},
+    present::{headline::Report, stage::recording},
+    state::lab::Lab,
 };
 
 /// Returns each narrator of the last request, and whether it says that this has succeeded. `None` is no verdict.
@@ -37,7 +38,7 @@ fn verdicts(lab: &Lab) -> [(&'static str, Option<bool>); 4] {
         StepKind::Failed { client: TERMINAL } => Some(false),
         _ => None,
     });
-    let lanes = LanesView::new(lab, &LanesState::default()).requests;
+    let lanes = LanesView::new(recording(lab), &LanesChoice::default()).requests;
     let lanes = lanes
         .iter()
         .find(|it| it.sent.moment == act.moment)

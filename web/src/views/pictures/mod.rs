@@ -1,10 +1,9 @@
-//! Puts pictures on the page, and lays out those that the crate `figures` doesn't.
+//! Puts the scenes of the crate `figures` on the page, and turns the pointer's input into messages.
 //!
 //! ```text
-//! stage   inside               choose a picture or a close-up, and put it on the page
-//! lanes   programs             each has a layout of its own for the widgets of `figures`
-//! menus   legend   spotlight   what works the same in all of them
-//! pace   player                show a scene, and the way to the next one
+//! stage   inside   lanes   programs   put a picture on the page, with its tables and its tools
+//! menus   legend   spotlight          what works the same in all of them
+//! pace   player                       show a scene, and the way to the next one
 //! ```
 //!
 //! `views/pictures/player/` draws a scene's elements as SVG, at the pace that `views/pictures/pace.rs` chooses. It hands each

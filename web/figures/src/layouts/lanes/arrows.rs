@@ -6,18 +6,19 @@ use super::{
     chart::{FAINT_LINE, STRONG_LINE, Spot, id},
     wordings,
 };
-use crate::read::lanes::message::{Emphasis, End, Gist, Message};
 use crate::{
-    read::intent::Phrase,
+    read::{
+        intent::Phrase,
+        lanes::message::{Emphasis, End, Gist, Message},
+    },
     scene::{
         Anchor, Control, CubicBezier, Element, Em, Flight, Hue, Id, Layer, MotionPath, Point,
         PointF, Polyline, Rect, Shape, Style, Text,
     },
 };
 use account::cluster::message::Class;
-use engine::base::stable_sort::Order;
 use engine::{
-    base::SmallSet,
+    base::{SmallSet, stable_sort::Order},
     etcd::raft::MessageType,
     sim::{Loss, PacketId, PacketKind},
 };

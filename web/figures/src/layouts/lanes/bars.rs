@@ -5,17 +5,17 @@ use super::{
     chart::{Spot, id},
     wordings,
 };
-use crate::read::lanes::{Activity, Bar, Wait, request::RequestView};
-use crate::scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone};
 use crate::{
     read::{
         entry::label::Label,
+        lanes::{Activity, Bar, Wait, request::RequestView},
         log::{Entry, Safety},
     },
+    scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
     widgets::{EntryTile, Face},
 };
-use engine::base::stable_sort::Order;
 use engine::{
+    base::stable_sort::Order,
     lab::insight::spans::{MemberState, SentRequest},
     sim::{MomentId, Peer},
 };

@@ -1,13 +1,13 @@
 //! What every diagram of lanes is made of: lines with names, bars on them, and labels that keep out
 //! of each other's way.
 
-use crate::text::Words;
 use crate::{
     read::entry::short_names::ShortNames,
     scene::{
         Anchor, Element, ElementKind, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Text,
         Theme,
     },
+    text::Words,
     widgets::{ClientFigure, FreeSpace, Painter},
 };
 use engine::sim::ClientId;
@@ -16,7 +16,7 @@ const NAME_WIDTH: Em = Em(3.7);
 const NARROW_NAME_WIDTH: Em = Em(2.5);
 /// A client's name may take this much of the width.
 const MAX_NAME_PERCENT: i32 = 34;
-pub(super) const WIDE_STAGE: Em = Em(46.0);
+const WIDE_STAGE: Em = Em(46.0);
 /// What it costs a label to cross a line, compared with taking the next spot in its list.
 pub const STRONG_LINE: usize = 1000;
 pub const FAINT_LINE: usize = 60;
@@ -72,6 +72,11 @@ impl Chart {
             (Scene { width, height, elements: Vec::new() }, FreeSpace::new(whole));
         space.reserve(names);
         Chart { theme, words, scene, names, plot, footer, space, lines: Vec::new() }
+    }
+
+    /// Only a phone has the smallest type.
+    pub fn theme_for(theme: Theme, width: i32) -> Theme {
+        if width < theme.px(WIDE_STAGE) { theme } else { theme.heading() }
     }
 
     pub fn is_narrow(&self) -> bool {

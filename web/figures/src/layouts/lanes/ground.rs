@@ -5,8 +5,10 @@ use super::{
     chart::{Chart, STRONG_LINE, Spot, id},
     wordings::{duration, fault_line},
 };
-use crate::read::lanes::side;
-use crate::scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone};
+use crate::{
+    read::lanes::side,
+    scene::{Anchor, Element, Hue, Layer, Point, Rect, Shape, Style, Text, Tone},
+};
 use account::steps::StepKind;
 use engine::{
     base::Time,

@@ -3,14 +3,11 @@
 
 use super::chart::{Chart, FAINT_LINE, id};
 use crate::{
-    read::entry::short_names::ShortNames,
+    read::{entry::short_names::ShortNames, history::HistoryView},
     scene::{
         Anchor, Control, CubicBezier, Element, Em, Hue, Id, Layer, Point, Rect, Scene, Shape,
         Style, Text, Theme, Tone,
     },
-};
-use crate::{
-    read::history::HistoryView,
     text::{Translate, Words},
 };
 use engine::{

@@ -17,13 +17,11 @@ pub mod wordings;
 
 use crate::{
     read::lanes::{Activity, Bar, LanesView, side},
-    text::Words,
-};
-use crate::{
     scene::{
         Anchor, Control, Element, ElementKind, Em, Hue, Layer, Point, Rect, Scene, Style, Text,
         Theme, Tone,
     },
+    text::Words,
     widgets::{
         ClientFigure, Member, Painter, TimeAxis,
         member::{Timer, state_word},
@@ -34,7 +32,7 @@ use account::{
     steps::{Rank, StepKind},
 };
 pub use arrows::arrow_id;
-use chart::{Chart, WIDE_STAGE};
+use chart::Chart;
 use engine::{base::Time, lab::insight::spans::MemberState, sim::Peer};
 
 /// With less room between two lanes, the picture scrolls.
@@ -58,7 +56,7 @@ pub fn scene(
     frame: &Frame,
     (width, height): (i32, i32),
 ) -> Scene {
-    let theme = if width < theme.px(WIDE_STAGE) { theme } else { theme.heading() };
+    let theme = Chart::theme_for(theme, width);
     let min_height = theme.px(MIN_PITCH) * view.lanes.len() as i32 + theme.request_height;
     let mut chart = Chart::new(words, theme, (width, height.max(min_height)));
     for peer in &view.lanes {

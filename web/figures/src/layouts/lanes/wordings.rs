@@ -1,22 +1,19 @@
 //! What the lanes say. Where room may be short, there are several wordings, the best first.
 
 use crate::{
-    read::lanes::{
-        Activity, Bar, LanesView, Wait,
-        episode::EpisodeKind,
-        message::{Gist, Message},
-        request::RequestView,
-    },
-    text::Words,
-};
-use crate::{
     read::{
         entry::label::{self, Label},
         intent::Phrase,
+        lanes::{
+            Activity, Bar, LanesView, Wait,
+            episode::EpisodeKind,
+            message::{Gist, Message},
+            request::RequestView,
+        },
         narration::Remark,
     },
     scene::{Text, Tone},
-    text::latency,
+    text::{Words, latency},
     widgets::answer_or_face,
 };
 use account::{

@@ -123,6 +123,7 @@ pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, stage: Rect) 
         drawing.bracket(&mut space, outage, chart.lanes.len(), members.bottom);
     }
     drawing.renewals(&mut space);
+    drawing.behaviours(&mut space);
     axis.draw(&theme, &mut drawing.out.scene, &mut space, rest, now);
 }
 
@@ -345,6 +346,27 @@ impl Drawing<'_, '_> {
         let points =
             [(left.midpoint(right), Anchor::Middle), (left, Anchor::Start), (right, Anchor::End)];
         self.note(space, name, &[word.bold()], &points.map(|(x, anchor)| (Point { x, y }, anchor)));
+    }
+
+    /// Says what each version does, while its first lane has room after its bars.
+    fn behaviours(&mut self, space: &mut FreeSpace) {
+        let (theme, mut named) = (self.out.theme, Vec::new());
+        for (lane, &bar) in self.chart.lanes.iter().zip(&self.bars) {
+            let Some(version) = lane.version.filter(|it| !named.contains(it)) else { continue };
+            named.push(version);
+            let (wrong, right) = self.out.words.programs.behaviour(version.recipe);
+            let left = self.axis.clamped_x(self.now) + theme.margin;
+            let lines =
+                theme.wrap(if version.is_wrong() { wrong } else { right }, self.axis.right - left);
+            let block = Rect { left, ..bar }.with_height(theme.line_height * lines.len() as i32);
+            if lines.len() > 2 || space.take([block]).is_none() {
+                continue;
+            }
+            for (at, line) in lines.iter().enumerate() {
+                let name = format!("{} does {at}", program_name(lane.program));
+                self.out.label(name, [Text::note(line)], block.row(at, lines.len()), Anchor::Start);
+            }
+        }
     }
 
     /// Draws a dot below a bar for each keepalive, and names them once.

@@ -68,7 +68,9 @@ pub fn draw(
     let mut stage = Rect::from_size(width, height)
         .expand(-1)
         .at_most(theme.px(MAX_SIZE.0), theme.px(MAX_SIZE.1));
-    let footer = stage.take_bottom(links(&theme));
+    // without a line of its own, the count of hidden programs stands in the corner
+    let footer = Rect { top: stage.bottom - theme.button_height, ..stage };
+    stage.take_bottom(links(&theme));
     let is_narrow = width < theme.px(WIDE_WIDTH);
 
     disks.clients.update(source.timeline);
@@ -107,9 +109,7 @@ pub fn draw(
             chart.as_ref().map(|_| (CloseUpLayer::Beliefs, format!("{} ›", text.beliefs)))
         }
     };
-    if has_links {
-        out.links(link, footer);
-    }
+    out.links(link.filter(|_| has_links), footer);
     let ProgramsBuilder { scene, targets, .. } = out;
     Some(ProgramsPicture { view, chart, scene, targets })
 }
@@ -225,6 +225,7 @@ impl ProgramsBuilder<'_> {
                 Style::Clear,
                 rect,
             );
+            self.scene.remove_labels_at(rect);
             self.button(link.hue(Hue::You), name, target);
         }
     }

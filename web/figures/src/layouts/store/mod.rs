@@ -17,13 +17,14 @@ use crate::{
         Rows, Source,
         disks::Disks,
         inside::watchers::is_watched,
-        store::{Change, Keys, alone::StoreFigure, view::StoreView},
+        store::{Change, Keys, alone::StoreFigure, backup::Backup, view::StoreView},
     },
     scene::{Anchor, Beat, Em, Id, Layer, Point, Rect, Scene, Style, TYPE_SIZE, Text, Theme, Tone},
     text::Words,
     widgets::{
-        Flag, Painter, detail_id,
+        File, FileState, Flag, Painter, detail_id,
         store::{Store, StoreFrames, StoreLabels, StoreSize},
+        value_or_tombstone, whole_or_cut,
     },
 };
 
@@ -36,6 +37,7 @@ const LINE_HEIGHT: Em = Em(4.3);
 const PHONE_LINE_HEIGHT: Em = Em(3.8);
 const FOOTER_HEIGHT: Em = Em(3.4);
 const PILL_HEIGHT: Em = Em(1.9);
+const BACKUP_WIDTH: Em = Em(11.0);
 const CLIENTS_HEIGHT: Em = Em(4.2);
 /// The most columns of pets, and of values in letters.
 const COLUMNS: [usize; 2] = [11, 7];
@@ -111,7 +113,9 @@ pub fn draw(
         } else {
             drawing.frames.body.width().max(stage.width() * 4 / 5)
         };
-        drawing.clients(&mut scene, rest.align(width, rest.height(), Anchor::Middle));
+        let mut line = rest.align(width, rest.height(), Anchor::Middle);
+        drawing.backup(&mut scene, &mut line);
+        drawing.clients(&mut scene, line);
     }
     (rows, scene)
 }
@@ -255,6 +259,47 @@ impl Drawing<'_> {
                 band.width() + 2 * theme.line_height,
             );
             self.name_below(scene, self.detail(Layer::Elements, "generation", number), &name, band);
+        }
+    }
+
+    /// Draws the last backup at the end of the clients' line, because it's on their side.
+    fn backup(&self, scene: &mut Scene, line: &mut Rect) {
+        let (painter, theme) = (&self.painter, &self.painter.theme);
+        let Some(history) = self.store.view.keys.iter().flat_map(|keys| &keys.histories).next()
+        else {
+            return;
+        };
+        let Some(Backup { name, revision, value }) =
+            Backup::read(self.source.timeline, &history.key)
+        else {
+            return;
+        };
+
+        let frame =
+            line.take_right(theme.px(BACKUP_WIDTH).min(line.width() / 2)).expand(-theme.stroke);
+        scene.add(File { state: FileState::InUse }.element(
+            painter,
+            self.detail(Layer::Frames, "backup", 0),
+            &[],
+            frame,
+        ));
+        let mut body = frame.expand(-theme.gap);
+        let place = body.take_left(body.height().min(body.width() / 3));
+        if let Some(value) = &value {
+            let id = self.detail(Layer::Elements, "backup", 0);
+            scene.add(value_or_tombstone(painter, id, &history.key, Some(value), place));
+        }
+        let name = theme.fit(whole_or_cut(&name).map(Text::bold), body.width());
+        let revision =
+            theme.fit([Text::note(painter.words.stage.revision(revision))], body.width());
+        let lines = body.with_height(2 * theme.line_height);
+        for (nth, text) in [name, revision].iter().enumerate() {
+            scene.add(theme.label(
+                self.detail(Layer::Elements, "backup", nth + 1),
+                text,
+                lines.row(nth, 2),
+                Anchor::Start,
+            ));
         }
     }
 

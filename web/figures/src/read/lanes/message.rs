@@ -3,8 +3,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "it picks messages out of all events")]
 
 use super::Recording;
-use crate::read::intent::Phrase;
-use crate::scene::TimeScale;
+use crate::{read::intent::Phrase, scene::TimeScale};
 use account::cluster::message::Class;
 use engine::{
     base::{Index, Term, Time},

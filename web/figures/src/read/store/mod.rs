@@ -1,6 +1,7 @@
 //! The members' stores: which revisions and keys are shown, and each key's generations at each member.
 
 pub mod alone;
+pub mod backup;
 pub(super) mod choice;
 pub mod timed;
 pub mod view;

@@ -21,12 +21,7 @@ words! {
         too_old(revision: i64): "Revision {revision} can’t be read any more.";
         too_old_more(compacted: i64): "A compaction has removed the history before revision {compacted}.";
         no_keys(revision: i64): "There are no keys, at revision {revision}.";
-        find_key: "Find the key";
-        find_revision: "Find the revision";
         read_at_revision(revision: i64): "Read at revision {revision}";
-        generation_ended(since: i64, end: i64): "generation from {since} to {end}";
-        generation_open(since: i64): "generation since {since}";
-        read_row: "Read the row";
         leads(member: MachineId, term: Term): "{member} is the leader of term {term}.";
         follows(member: MachineId, leader: Name, term: Term): "{member} follows {leader}, in term {term}.";
         follows_more: "That’s its own view. If the leader stays silent, the election timer runs out.";
@@ -35,10 +30,8 @@ words! {
         asks_first_more: "This is a pre-vote, so no term changes. Only if a majority says yes does it ask for real votes.";
         asks(member: MachineId, term: Term): "{member} asks for votes in term {term}.";
         asks_more: "A member votes once in a term, and only for a log that’s at least as new as its own.";
-        election_timer: "Election timer";
         progress: "Progress";
         sending(ProgressState): { Probe => "Probe", Replicate => "Replicate", Snapshot => "Snapshot" };
-        match_next(matched: Index, next: Index): "match {matched}, next {next}";
         votes: "Votes";
         pre_votes: "Pre-votes";
         no_ready: "Raft hands its jobs to the server in a bundle called Ready. Write something to see one.";
@@ -53,10 +46,6 @@ words! {
         damaged_more: "etcd reads no further. At its start, it cuts off a write that was torn. With any other damage, it refuses to start.";
         unread: "not read";
         record(number: usize): "Record {number}";
-        bytes_at(bytes: usize, offset: u64): {
-            1 => "{bytes} byte at offset {offset}",
-            _ => "{bytes} bytes at offset {offset}",
-        };
         beyond_quota: "puts are refused";
         over_quota(size: &str): "The file has grown to {size}, more than its quota.";
         not_in_file(changes: usize): { 1 => "{changes} change isn’t in the file yet.", _ => "{changes} changes aren’t in the file yet." };
@@ -77,8 +66,6 @@ words! {
         learner: "learner";
         was_empty(revision: i64, key: &str): "At revision {revision}, {key} had an empty value.";
         all_parts: "All parts";
-        memory_gone: "Its memory is gone with the process.";
-        whats_left: "What’s left";
         read_back(Part): {
             Raft => "A restart reads the term, the vote and the log from the WAL.",
             Wal => "A restart reads the records back, and checks each checksum.",
@@ -91,39 +78,19 @@ words! {
         more(n: usize): "{n} more";
         part_of(part: usize, whole: usize): "{part} of {whole}";
         leads_more: "An entry of its term is committed once a majority has it on disk.";
-        matching: "How far each log matches";
-        own_log: "Its log";
-        no_progress: "only the leader tracks the others";
-        committed_up_to(index: Index): "committed up to {index}";
-        sent: "sent";
-        majority: "a majority";
-        needs_disks(n: usize, index: Index): { 1 => "entry {index} needs {n} more disk", _ => "entry {index} needs {n} more disks" };
         own_disk: "its own disk";
         sending_now(ProgressState): {
             Probe => "probing",
             Replicate => "replicating",
             Snapshot => "gets a snapshot",
         };
-        its_role: "Its role";
-        on_higher_term: "if it sees a higher term";
-        steps_down: "on a higher term, or without a majority";
-        next_check(ticks: u64): { 1 => "on a higher term, or without a majority: next check in {ticks} tick", _ => "on a higher term, or without a majority: next check in {ticks} ticks" };
-        its_vote: "Its vote";
-        one_vote: "one in each term";
         no_vote: "hasn’t voted";
         voted_for(member: Name): "voted for {member}";
-        ready: "Its last jobs with an fsync";
-        ready_name: "Ready";
         apply: "Apply";
         send: "Send";
         write: "Write, fsync";
         wal_more: "What the last fsync has passed survives a power cut.";
         segment_size(size: &str): "each is {size} here, and 64 MB in etcd";
-        records_more: "only added at the end";
-        your_record: "Your record";
-        closed: "full · needed until a snapshot";
-        since_entry(index: Index): "from entry {index}";
-        next_file: "the next one";
         reserved(size: &str): "{size} reserved";
         chain: "each checksum continues the last";
         zeros: "zeros, reserved";
@@ -138,55 +105,15 @@ words! {
         no_revisions: "For each key, the revisions at which it changed.";
         no_rows: "For each revision, its key and value.";
         tree_of(keys: usize): { 1 => "a B-tree of {keys} key", _ => "a B-tree of {keys} keys" };
-        in_generations: "in its generations";
-        in_database: "in the database";
-        in_memory: "in memory";
-        generation: "generation";
-        no_such_key: "no such key";
-        will_compact(revision: i64): "compact before {revision}";
         copies: "A commit copies the pages that change, so a crash leaves the old tree whole.";
-        batch_more: "empty: changes wait here for the next commit";
-        changes_wait(n: usize): { 1 => "{n} change waits", _ => "{n} changes wait" };
         b_tree: "The tree";
         file: "The file";
-        old_tree: "before the commit";
-        new_tree: "being written";
-        not_written: "not written yet";
-        switched_last: "written last";
-        all_buckets: "all buckets";
         bucket(name: &str): "bucket “{name}”";
         inline: "within that page";
         open_page: "Show the buckets and rows";
-        copy: "copied";
-        copy_points: "copied, not changed in place";
         pages(n: usize): { 1 => "{n} page", _ => "{n} pages" };
-        since_row(name: &str): "from {name}";
-        group_rule(Group): {
-            Synced => "notified at once",
-            Unsynced => "catch up every 100 ms",
-            Victim => "retried every 10 ms",
-        };
-        queue: "queue to client";
-        no_changes(member: MachineId): "No key has changed at {member} yet.";
-        several: "several";
-        queued: "queued";
-        held: "held";
-        not_reading: "not reading";
-        reads_from(revision: i64): "has to read the history from {revision} on";
-        waits_for_room: "resumes when there’s room";
-        finds_watchers(key: &str): "How {key} finds its synced watchers";
         key_map: "single keys: a map";
         interval_tree: "ranges: an interval tree";
-        interval_tree_more: "· a search skips a subtree by max, its largest range end";
-        leader_counts: "only the leader counts";
-        unknown_here(member: MachineId): "only the leader counts, so {member} doesn’t know these times";
-        from_recording: "recorded by this page";
-        no_counter: "no leader";
-        counts(member: MachineId): "{member} counts";
-        counted(member: MachineId): "{member} counted";
-        granted: "granted";
-        now: "now";
-        keeps_alive(client: u64): "c{client} keeps it alive";
         left(left: &str): "{left} left";
         next_to_end: "Next to end";
         heap_more: "a heap, checked every 500 ms";
@@ -206,12 +133,6 @@ words! {
         the_store: "The store";
         entry(index: Index): "Entry {index}";
         no_entry: "Only reads";
-        yours: "yours";
-        sent_by(client: u64): "from c{client}";
-        not_applied: "not applied yet";
-        not_recorded: "no decision found";
-        applied_first: "applied first";
-        applied_second: "applied second";
         no_revision: "no new revision";
         txn_part: "part";
         only_if: "if";
@@ -234,40 +155,18 @@ words! {
         found_skipped: "not evaluated";
         see_txn: "See what it compares";
         changes(n: usize): { 1 => "{n} change", _ => "{n} changes" };
-        ago(seconds: u64): "{seconds} s ago";
-        ahead(seconds: u64): "in {seconds} s";
         flipped: "one bit flipped:";
         new_file: "a new file";
-        freed: "freed";
         given_back(size: &str): "{size} given back";
-        file_replaced: "The new file has taken the place of the old one.";
-        defrag_copies: "A defragmentation copies the rows to a new file.";
-        revisions: "revisions";
-        piling_up(n: usize): { 1 => "{n} response waits for its client", _ => "{n} responses wait for its client" };
-        caught_up(client: u64): "↑ c{client} has caught up";
-        the_database: "current";
-        keys_sorted: "keys, sorted";
-        one_after_other: "one after the other";
         revoked: "revoked";
-        keys_deleted(keys: usize): {
-            0 => "it had no key",
-            1 => "key deleted",
-            _ => "{keys} keys deleted",
-        };
-        then_deleted(keys: usize): { 1 => "then its key goes", _ => "then {keys} keys go" };
         starts_again: "reset to";
         time_is_up: "expired: revoking needs an entry";
         not_in_index(key: &str): "{key} isn’t in the key index.";
         found_keys: "true for that range";
         txn_unanswered: "This member hasn’t answered the transaction.";
-        reads: "reads";
         heartbeat_timer: "Heartbeat timer";
-        have_entry(index: Index): "with entry {index}";
-        gets_rows(n: usize): { 1 => "gets a copy of the {n} row that is left", _ => "gets copies of the {n} rows" };
         nodes(n: usize): { 1 => "more keys", _ => "{n} more subtrees" };
         copied_pages(n: usize): { 1 => "The last commit wrote {n} new page.", _ => "The last commit wrote {n} new pages." };
-        compaction_removes: "A compaction deletes the rows of old revisions.";
-        compaction_frees: "The file hasn’t shrunk. Freed pages count as in use until the next commit.";
         real_segment_size: "each has 64 MB, as in etcd";
         nothing_written: "Nothing is written yet.";
         /// The list of segments. Each one is named by its number and its first entry.

@@ -76,7 +76,6 @@ words! {
         start: "The first election";
         kinds_of_read: "Kinds of read";
         partition: "The partition";
-        you: "you";
         you_waited(time: &str): "you wait {time}";
         you_wait: "you’re waiting";
         gave_up(time: &str): "fails after {time}";

@@ -1,7 +1,7 @@
 //! The words of the picture of programs.
 
 use crate::{text::Span, words};
-use engine::{base::MachineId, sim::ClientId};
+use engine::{base::MachineId, etcd::etcdctl::example::Recipe, sim::ClientId};
 
 words! {
     /// Clients, what they believe, and etcd as one store.
@@ -14,36 +14,13 @@ words! {
         see_queue: "See the queue";
 
         program(letter: &str): "Program {letter}";
-        you: "that’s you";
         frozen: "frozen";
         slower(by: Span): "{by} slower";
         wrong: "wrong";
-        wrong_for(seconds: &str): "wrong for {seconds} s";
         more_clients(count: usize): "+{count} more";
         quoted(belief: &str): "“{belief}”";
-        /// The last thing that a client did or heard.
-        idle: "idle";
-        stopped: "stopped";
-        waiting: "waiting for etcd";
         watching: "watching";
-        renewing: "renewing a lease";
         sent(sent: u64, all: u64): "{sent} of {all} sent";
-        created(key: &str): "created {key}";
-        wrote(key: &str, value: &str): "wrote {key} = {value}";
-        read(value: &str): "read {value}";
-        found(count: u64): { 0 => "found no key", 1 => "found {count} key", _ => "found {count} keys" };
-        answered: "got its answer";
-        refused: "its comparison failed";
-        timed_out: "timed out";
-        failed: "got an error";
-        heard(key: &str, value: &str): "heard {key} = {value}";
-        heard_delete(key: &str): "heard that {key} is gone";
-        watch_ended: "its watch was cancelled";
-        watch_over: "its watch has ended";
-        no_watch: "no watch";
-        plan(read: u64, next: u64): "read {read}, will write {next}";
-        if_missing(key: &str): "if {key} is missing: put";
-        if_unchanged(key: &str, revision: i64): "if {key} is still at {revision}: put";
 
         /// On a wire.
         watch: "watch";
@@ -59,19 +36,14 @@ words! {
         compacted_up_to(revision: i64): "compacted at {revision}";
 
         open_ring: "See etcd’s members";
-        members(count: usize): { 1 => "{count} member", _ => "{count} members, all up" };
-        leader(member: &str): "{member} leads";
         old_copy(member: MachineId): "{member}’s old copy";
-        state(facts: &str): "etcd: {facts}";
         no_majority: "no majority";
-        out_of_reach(members: &str): "{members} out of reach";
         no_member: "no member is running";
         key_of(client: ClientId): "c{client}’s key";
         holds: ["holds the lock", "holds it"];
         leads: ["has won", "won"];
         waits: "waits";
         gone: "gone";
-        seconds(seconds: &str): "{seconds} s";
         expired: "lease ran out";
         revoked: "lease revoked";
 
@@ -97,5 +69,14 @@ words! {
         has_lock: "lock";
         is_leader: "leader";
         is_registered: "registered";
+        /// What the wrong version does and what the right one does, without saying which is which.
+        behaviour(Recipe): {
+            Discovery => ("It registers once, and keeps renewing that lease.", "It registers again whenever its lease is lost."),
+            Cache => ("If its watch ends, it watches again from where it stopped.", "If its watch ends, it reads all its keys again."),
+            Election => ("Once it’s elected, it keeps leading until it’s shut down.", "It stops leading when it can’t renew its lease."),
+            Lock => ("Once it has the lock, it writes.", "It only writes if etcd still has its lock."),
+            Queue => ("It deletes a job, and does it.", "It only does a job if its own delete came first."),
+            Transfer => ("It reads both keys, and then writes them.", "It only writes if neither key has changed."),
+        };
     }
 }

@@ -40,12 +40,8 @@ words! {
         snapshot: "snapshot";
         begins: "begins";
         in_memory: "in memory";
-        committed_in_memory: "committed, in memory";
-        not_committed: "not committed";
-        committed_unknown: "committed, but it doesn’t know";
         committed_forgotten: "committed, but it forgot that in its crash";
         refused: "refused";
-        its_wal: "its WAL on disk";
         differ: "≠ differ";
         dropped: "dropped";
         not_yet: "not yet";

@@ -1,7 +1,9 @@
 //! Playing without typing: the composer, the handles, what a click explains, and what to try next.
 
-use crate::present::offers::OfferKind;
-use crate::{present::experiment::Experiment, state::lab::composer::LeaseRequest};
+use crate::{
+    present::{experiment::Experiment, offers::OfferKind},
+    state::lab::composer::LeaseRequest,
+};
 use figures::{
     gesture::{Verb, pointed::Form},
     words,
@@ -51,8 +53,6 @@ words! {
         watch_from_here: "Watch from here";
         compact_to_here: "Compact up to here…";
         other_side: "Take it to the other side";
-        add_watcher: "Add a watcher";
-        add_lease: "Grant a lease";
 
         form(Form): {
             Entry => "An entry is one step in the log that the members agree on.",

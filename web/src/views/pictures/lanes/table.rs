@@ -3,9 +3,9 @@
 use super::card::ended;
 use crate::views::pictures::details::{Detail, cells};
 use engine::{base::Time, lab::script::syntax::print, sim::Peer};
-use figures::read::lanes::{Activity, Bar, LanesView, request::RequestView};
 use figures::{
     layouts::lanes::wordings,
+    read::lanes::{Activity, Bar, LanesView, request::RequestView},
     text::{Exact, bidi::isolate_arguments},
 };
 use model::text::Words;

@@ -26,14 +26,13 @@ use engine::{
     lab::script::{TERMINAL, syntax::print},
     sim::Action,
 };
-use figures::read::lanes::{
-    LanesView,
-    episode::{Episode, EpisodeKind},
-};
 use figures::{
     layouts::lanes::{self, arrow_id, wordings},
     options::Selection,
-    read::lanes::Scope,
+    read::lanes::{
+        LanesView, Scope,
+        episode::{Episode, EpisodeKind},
+    },
     scene::{Id, Window},
     text::Span,
 };

@@ -369,6 +369,8 @@ const TRACE_READERS: [&str; 7] = [
     "explain/storage.rs",
     "explain/world.rs",
     "present/tools/why.rs",
+    // a recording has no bodies, so only its receiver's decisions tell what a message said
+    "web/figures/src/read/lanes/message.rs",
 ];
 
 #[test]

@@ -245,7 +245,8 @@ pub(super) fn value_mark(
     let mut wordings = Vec::from_iter(painter.value_wordings(key, value));
     // a copy or an earlier value may be in no store that the picture has
     if wordings.is_empty() {
-        wordings.extend(whole_or_cut(&label::value(value)));
+        let whole = if value.is_empty() { "\"\"".into() } else { label::value(value) };
+        wordings.extend(whole_or_cut(&whole));
     }
     let wordings = wordings.into_iter().map(|it| it.with_glyph_size(side).bold());
     let text = theme.fit(wordings, (stretch.width() - theme.padding).max(side));

@@ -25,7 +25,11 @@ use crate::{
     },
 };
 use account::Part;
-use engine::{base::SmallSet, etcd::server::Request, lab::script::complete};
+use engine::{
+    base::SmallSet,
+    etcd::server::Request,
+    lab::{insight, script::complete},
+};
 use figures::{gesture::Verb, read::disks::Disks};
 use model::{
     present::{
@@ -333,14 +337,21 @@ impl Slots {
         if width == 0 {
             return;
         }
-        let options = model::present::stage::options(
+        let options = present::stage::options(
             words.pictures(),
             measure::theme(),
             state,
-            &model::present::stage::figure(state),
+            &present::stage::figure(state),
             state.ui.stage,
         );
-        let size = (width as i32, height as i32);
+        let world = state.lab.timeline().world();
+        let has_offers = mode.invites_play() && !mode.step.has_task;
+        // a figure has no room for the code, so there it follows the offers
+        let has_code = has_offers && !mode.is_figure && !insight::programs::all(world).is_empty();
+        let size = (
+            width as i32,
+            height.saturating_sub(if has_code { programs::CODE_HEIGHT } else { 0 }) as i32,
+        );
         let Some(picture) = programs::picture(
             words,
             state,
@@ -354,11 +365,20 @@ impl Slots {
 
         parts.headline = html! { <h1>{ programs::answer(words, &picture.view) }</h1> };
         parts.about = words.programs.about.into();
-        if mode.invites_play() && !mode.step.has_task {
-            parts.column = programs::offers(words, state, &picture.view, &self.on);
+        let code = |is_shown: bool| {
+            if is_shown {
+                programs::go_code(words, &picture.view, mode.step.hides_outcome)
+            } else {
+                Html::default()
+            }
+        };
+        if has_offers {
+            let offers = programs::offers(words, world, &picture.view, &self.on);
+            parts.column = html! { <>{ offers }{ code(mode.is_figure) }</> };
         }
+        let code = code(has_code);
         parts.stage =
-            programs::stage(words, state, picture, &mut self.pacer.borrow_mut(), &self.on);
+            programs::stage(words, state, picture, code, &mut self.pacer.borrow_mut(), &self.on);
     }
 
     /// The picture above the History panel.

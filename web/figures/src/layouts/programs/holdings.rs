@@ -99,7 +99,8 @@ fn holding(out: &mut ProgramsBuilder, program: &ProgramView, heading: Rect, fram
         if out.is_narrow { Anchor::Middle } else { Anchor::Start },
     );
     let (tile, titles) = if let Some(belief) = &program.belief {
-        let sentence = text.quoted(&(out.translate)(&belief.sentence));
+        let sentence = (out.translate)(&belief.sentence);
+        let sentence = if out.is_narrow { sentence } else { text.quoted(&sentence) };
         let mut lines = theme.wrap_in(Font::BoldWord, &sentence, frame.width() - theme.padding);
         if lines.len() > 2 {
             let rest = lines.split_off(1).join(" ");

@@ -132,7 +132,7 @@ fn revocations<'a>(
 }
 
 /// Looks into a member's store, or into its file if it's down.
-pub fn with_store<T>(
+fn with_store<T>(
     timeline: &Timeline,
     machine: &Machine,
     disks: &mut Disks,

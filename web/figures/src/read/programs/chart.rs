@@ -239,15 +239,11 @@ fn keys(
     };
     keys.order();
     keys.dedup();
-    let timed = keys.into_iter().take(room).map(|key| {
-        match (history.changes.get(&key), shown_member(timeline.world())) {
-            (None, Some((_, server))) => {
-                TimedKey::read(server.store(), steps.up_to(timeline.cursor()), &key, timeline.now())
-            }
-            (changes, _) => TimedKey { changes: changes.cloned().unwrap_or_default(), key },
-        }
-    });
-    timed.collect()
+    let store = shown_member(timeline.world()).map(|(_, server)| server.store());
+    keys.iter()
+        .take(room)
+        .map(|key| history.timed_key(store, steps.up_to(timeline.cursor()), key))
+        .collect()
 }
 
 /// Returns the last event that has made a belief wrong, or else the last one of all.

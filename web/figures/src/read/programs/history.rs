@@ -9,10 +9,11 @@ use super::{
 };
 use crate::read::{
     inside::backend::rows,
-    store::timed::{MAX_CHANGES, TimedChange, value_of},
+    store::timed::{MAX_CHANGES, TimedChange, TimedKey, value_of},
 };
 use account::{
     answer::Answer,
+    steps::Step,
     survey::{is_isolated, shown_member},
 };
 use engine::{
@@ -85,6 +86,18 @@ impl ClientHistory {
         let oldest = timeline.now().since(SPAN);
         self.lanes.retain(|lane| lane.end().is_none_or(|end| end > oldest));
         self.outages.retain(|outage| outage.end.is_none_or(|end| end > oldest));
+    }
+
+    /// Returns a key's changes. Those from before the replay come from the store, if it still has them.
+    pub fn timed_key(&self, store: Option<&Store>, steps: &[Step], key: &Bytes) -> TimedKey {
+        let replayed = self.changes.get(key).map_or(&[][..], Vec::as_slice);
+        let mut changes =
+            store.map(|store| TimedKey::read(store, steps, key).changes).unwrap_or_default();
+        changes.retain(|it| {
+            replayed.first().is_none_or(|first| it.revision < first.revision && it.at <= first.at)
+        });
+        changes.extend_from_slice(replayed);
+        TimedKey { key: key.clone(), changes }
     }
 
     pub fn has_beliefs(&self) -> bool {

@@ -38,8 +38,8 @@ impl TimedChange {
 }
 
 impl TimedKey {
-    /// Reads the changes that a store still has. `steps` are those up to the playhead.
-    pub fn read(store: &Store, steps: &[Step], key: &Bytes, now: Time) -> TimedKey {
+    /// Reads the changes that a store still has. Each gets the time of the last of these steps before it.
+    pub fn read(store: &Store, steps: &[Step], key: &Bytes) -> TimedKey {
         let generations =
             store.key_index(key).into_iter().flat_map(|index| index.generations().rev());
         let revisions = generations.flat_map(|generation| {
@@ -47,8 +47,9 @@ impl TimedKey {
             Vec::from_iter(generation.tombstone.into_iter().chain(puts).take(MAX_CHANGES))
         });
         let changes = revisions.take(MAX_CHANGES).filter_map(|revision| {
-            let first = steps.get(steps.partition_point(|step| step.revision < revision.main));
-            Some(TimedChange::new(&store.row(revision)?, first.map_or(now, |step| step.at)))
+            let before =
+                steps[..steps.partition_point(|step| step.revision < revision.main)].last();
+            Some(TimedChange::new(&store.row(revision)?, before.map_or(Time(0), |step| step.at)))
         });
         let mut changes = Vec::from_iter(changes);
         changes.reverse();

@@ -43,5 +43,6 @@ words! {
             Queue => "Start two workers at once",
             Transfer => "Start two transfers at once",
         };
+        code: "Go code";
     }
 }

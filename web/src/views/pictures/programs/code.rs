@@ -1,25 +1,35 @@
-//! The Go code beside the picture: the lines in which two versions differ, and a dialog with all of it.
+//! The Go code below the picture: the lines in which two versions differ, and a dialog with all of it.
 
 use crate::ui::{dialog::Dialog, set, translatable};
 use engine::{
     etcd::etcdctl::example::{Example, Side},
     sim::ClientId,
 };
-use figures::layouts::programs::version_name;
+use figures::{layouts::programs::version_name, read::programs::ProgramsView};
 use model::{present::programs::code, text::Words};
 use yew::prelude::*;
 
+/// The height of the code below the picture, as in `static/styles/levels/programs.css`.
+pub const CODE_HEIGHT: u32 = 112;
+
+pub fn go_code(words: Words, view: &ProgramsView, is_undecided: bool) -> Html {
+    let beliefs = view.all().filter_map(|program| program.belief.as_ref());
+    let places =
+        Vec::from_iter(beliefs.filter_map(|it| Some((it.example?, it.program.client, it.code))));
+    html! { <Code {words} {places} {is_undecided} /> }
+}
+
 #[derive(Properties, PartialEq)]
-pub(super) struct CodeProps {
-    pub words: Words,
+struct CodeProps {
+    words: Words,
     /// Each running example with its client, and a piece of the line that it's at.
-    pub places: Vec<(Example, ClientId, &'static str)>,
+    places: Vec<(Example, ClientId, &'static str)>,
     /// A question is open, so the code mustn't say which version is wrong.
-    pub is_undecided: bool,
+    is_undecided: bool,
 }
 
 #[component]
-pub(super) fn Code(props: &CodeProps) -> Html {
+fn Code(props: &CodeProps) -> Html {
     let (words, is_open) = (props.words, use_state(|| false));
     let examples = || props.places.iter().map(|(example, ..)| *example);
     let Some(first) = examples().find(|it| it.side != Side::Caller).or(examples().next()) else {
@@ -37,7 +47,7 @@ pub(super) fn Code(props: &CodeProps) -> Html {
         }
     };
     translatable(html! {
-        <div class="program-code">
+        <div class="program-code" role="region" aria-label={words.program_menus.code} tabindex="0">
             if first.side != Side::Caller { <div class="go-code">{ for [Side::A, Side::B].map(version) }</div> }
             <button class="link" aria-haspopup="dialog" onclick={set(&is_open, true)}>{ words.program_menus.whole_code }</button>
             if *is_open {

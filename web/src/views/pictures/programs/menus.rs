@@ -1,6 +1,5 @@
 //! What you can do in the picture of programs. Each line of a menu types a command.
 
-use super::code::Code;
 use crate::ui::{
     menu::{Group, Item},
     popover::Picker,
@@ -11,7 +10,7 @@ use engine::{etcd::etcdctl::example::Recipe, lab::insight::programs::trial, sim:
 use figures::read::programs::{ProgramView, ProgramsView};
 use model::{
     present::programs::actions::{ClientAction, Work},
-    state::{State, lab::terminal::scrollback::FIRST, msg::Msg},
+    state::{lab::terminal::scrollback::FIRST, msg::Msg},
     text::Words,
 };
 use yew::prelude::*;
@@ -20,9 +19,8 @@ fn typing(on: &Callback<Msg>, label: impl Into<String>, line: String) -> Item {
     Item::new(on, label, Msg::RunLine(FIRST, line))
 }
 
-/// The ways to start a client or the two versions of a program, the fault that tells those apart, and their code.
-pub fn offers(words: Words, state: &State, view: &ProgramsView, on: &Callback<Msg>) -> Html {
-    let world = state.lab.timeline().world();
+/// The ways to start a client or the two versions of a program, and the fault that tells those apart.
+pub fn offers(words: Words, world: &World, view: &ProgramsView, on: &Callback<Msg>) -> Html {
     let text = &words.program_menus;
     let works = Work::ALL.map(|work| typing(on, text.work(work), work.line(new_client(world))));
     let recipes = Recipe::ALL.map(|recipe| {
@@ -33,15 +31,12 @@ pub fn offers(words: Words, state: &State, view: &ProgramsView, on: &Callback<Ms
         let [_, line] = trial(world, recipe);
         html! { <button class="fault" onclick={send(on, Msg::RunLine(FIRST, line))}>{ text.fault(recipe) }</button> }
     });
-    let beliefs = view.all().filter_map(|program| program.belief.as_ref());
-    let places =
-        Vec::from_iter(beliefs.filter_map(|it| Some((it.example?, it.program.client, it.code))));
+
     html! {
         <div class="program-offers">
             <Picker name="client" label={text.add_client} value={text.add_client} groups={vec![Group::new(works.into())]} />
             <Picker name="program" label={text.compare} value={text.compare} groups={vec![Group::new(recipes.into())]} />
             { fault }
-            <Code {words} {places} is_undecided={state.mode().step.hides_outcome} />
         </div>
     }
 }

@@ -6,6 +6,7 @@ mod table;
 mod view;
 
 use account::cluster::frame::Frame;
+pub use code::{CODE_HEIGHT, go_code};
 use figures::{
     layouts::programs::{self, ProgramsPicture},
     options::Options,

@@ -51,6 +51,7 @@ pub fn stage(
     words: Words,
     state: &State,
     ProgramsPicture { view, scene, targets, .. }: ProgramsPicture,
+    code: Html,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
@@ -78,6 +79,7 @@ pub fn stage(
         <section class="programs" aria-label={name}>
             <Programs {words} {scene} {pace} {timing} name={answer(words, &view)} {targets}
                 menus={Vec::from_iter(menus)} {on} />
+            { code }
         </section>
     }
 }

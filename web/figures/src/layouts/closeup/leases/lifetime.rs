@@ -13,11 +13,10 @@ use crate::{
     layouts::closeup::CloseUpBuilder,
     read::{
         closeup::{
-            lease::{ChosenLease, with_store},
+            lease::ChosenLease,
             lifetime::{Countdown, CountdownEnd, Lifetime, Sample, seconds},
         },
         disks::Disks,
-        store::timed::TimedKey,
     },
     scene::{
         Anchor, CubicBezier, Em, Hue, Layer, Point, PointF, Polyline, Rect, Scene, Shape, Style,
@@ -77,16 +76,10 @@ pub(super) fn draw(out: &mut CloseUpBuilder, lease: &ChosenLease, frame: Rect, d
     let plot = Plot { axis, frame, top, ttl };
     plot.scale(out, names);
 
-    // the others may have gone on without a member that is down
-    let machine = shown_member(timeline.world())
-        .filter(|_| !source.machine.is_up())
-        .map_or(source.machine, |it| it.0);
+    disks.clients.update(timeline);
+    let store = shown_member(timeline.world()).map(|(_, server)| server.store());
     let steps = source.steps.up_to(timeline.cursor());
-    let key = lease.key.as_ref().and_then(|key| {
-        with_store(timeline, machine, disks, |store| {
-            Some(TimedKey::read(store, steps, key, timeline.now()))
-        })
-    });
+    let key = lease.key.as_ref().map(|key| disks.clients.timed_key(store, steps, key));
     match key {
         Some(mut key) => {
             // its earlier lives had other leases

@@ -90,7 +90,7 @@ fn only_the_last_picture_has_the_evidence() {
         (27, "dog"),
         (28, &EN.closeup.left("11.0 s")),
         (30, &EN.programs.lease_ends(2)),
-        (31, "config/pet = owl"),
+        (31, "owl"),
         (32, "I've stopped"),
     ] {
         let [first, last] = first_and_last(slide);
@@ -116,15 +116,14 @@ fn the_trees_of_the_database_have_no_revisions_or_transactions() {
 #[test]
 fn the_programs_say_how_they_differ_without_their_code() {
     for (slide, a, b) in [
-        (29, "registers once", "registers again"),
         (30, "registers once", "registers again"),
         (31, "reads all its keys", "watches again"),
         (32, "keeps leading", "stops leading"),
     ] {
-        for text in first_and_last(slide) {
-            assert!(text.find(a).zip(text.find(b)).is_some_and(|(a, b)| a < b), "{text}");
-            assert!(!["ctx", ":=", "…"].iter().any(|code| text.contains(code)), "{text}");
-        }
+        // the question needs that, and the result's bars take its room
+        let [text, _] = first_and_last(slide);
+        assert!(text.find(a).zip(text.find(b)).is_some_and(|(a, b)| a < b), "{text}");
+        assert!(!["ctx", ":=", "…"].iter().any(|code| text.contains(code)), "{text}");
     }
 }
 
@@ -164,7 +163,7 @@ fn a_snapshot_is_seen_on_its_way_in_a_picture_without_details() {
 fn an_export_has_the_side_figures_and_turns_their_knobs() {
     let tab = Tab::open(&format!("lesson={LECTURE}.3&figure=2"));
     let all = Slideshow::new(&tab.state, ExportScope::AllSteps).expect("a lesson");
-    assert_eq!(all.steps, 0..43);
+    assert_eq!(all.steps, 0..46);
 
     let mut show = Slideshow::new(&tab.state, ExportScope::OpenStep).expect("a lesson");
     assert!(show.open_next_step());

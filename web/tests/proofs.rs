@@ -322,7 +322,7 @@ fn every_bet_ends_with_its_subject_lit() {
     assert!(faults.is_empty(), "{}\n{counts:?}", faults.join("\n"));
     assert_eq!(
         Vec::from_iter(counts),
-        [(Proof::Scene, 97), (Proof::Quote, 13), (Proof::Tool, 4), (Proof::Card, 18)]
+        [(Proof::Scene, 101), (Proof::Quote, 13), (Proof::Tool, 4), (Proof::Card, 14)]
     );
 }
 

@@ -455,9 +455,16 @@ fn a_synced_watcher_is_only_as_far_as_its_member() {
 #[test]
 fn a_lease_that_had_run_out_has_no_time_left() {
     let lines = "lease grant 3; run 2500ms; isolate n1; run 3200ms";
-    let sheet = after("", lines, 1, Part::Leases);
-    shows(&sheet, &["expired"]);
-    assert!(!texts(&sheet).contains(&"expired left"));
+    let mut lab = Lab::paused(Timeline::new(Scenario::new(3, 7)));
+    lab.run_to_end(&format!("cluster 3 --seed=7; run until leader; run 6s; {lines}"));
+    let mut seen = false;
+    while !seen && lab.timeline().cursor() > 0 {
+        let sheet = chosen(&lab, MachineId(1), Part::Leases, &Choice::default());
+        assert!(!texts(&sheet).iter().any(|it| it.contains("expired left")));
+        seen = texts(&sheet).contains(&EN.inside.expired);
+        lab.seek(lab.timeline().cursor() - 1);
+    }
+    assert!(seen, "n1 has counted to the end while it was cut off");
 }
 
 #[test]

@@ -178,11 +178,12 @@ fn a_watcher_catches_up_becomes_a_victim_and_comes_back() {
 
 #[test]
 fn a_lease_is_kept_alive_and_then_ends() {
-    let mut visitor = Visitor::open(Part::Leases);
-    visitor.click(Grant, &["Lease A", EN.closeup.not_counting]);
+    let mut visitor = Visitor::with_layer(Part::Leases, CloseUpLayer::Lifetime);
+    visitor.click(Grant, &["Lease A", EN.closeup.time_left]);
     visitor.click(Attach, &["toy"]);
-    visitor.click(LetTimePass, &[&EN.store.lease_short(6)]);
-    visitor.click(KeepAlive, &[&EN.store.lease_short(10)]);
+    visitor.click(LetTimePass, &[&EN.closeup.left("5.8 s")]);
+    visitor.click(KeepAlive, &[EN.closeup.keepalive]);
+    visitor.tab.hand(GestureMsg::Choose(Part::Leases, Choice::default()));
     visitor.click(SkipToEnd, &["revoked", "toy"]);
 }
 

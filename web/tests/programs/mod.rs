@@ -309,9 +309,11 @@ fn every_line_of_the_menus_does_what_it_says() {
         tab.type_line(&work.line(new_client(tab.state.lab.timeline().world())));
     }
     tab.script("run 2500ms");
-    assert_shows(&tab, LAPTOP, &[&fill_gap(EN.programs.sent, "all", 600), EN.ring.event, "lock"]);
+    assert_shows(&tab, LAPTOP, &[&fill_gap(EN.programs.sent, "all", 600), EN.ring.event]);
 
-    let program = |tab: &Tab| view(tab).shown.iter().find(|it| it.id.client == 2).cloned().unwrap();
+    assert_eq!(view(&tab).all().filter(|it| it.belief.is_some()).count(), 1, "the lock's");
+
+    let program = |tab: &Tab| view(tab).all().find(|it| it.id.client == 2).cloned().unwrap();
     for is_hindered in [true, false] {
         for action in ClientAction::possible(&program(&tab)) {
             tab.type_line(&action.line(tab.state.lab.timeline().world(), 2));

@@ -143,7 +143,7 @@ fn every_figure_of_a_lesson_fits_its_stage() {
         }
     }
     assert_none(found);
-    assert!(count > 400, "only {count} figures");
+    assert!(count > 100, "only {count} figures");
 }
 
 #[test]

@@ -305,13 +305,6 @@ impl Rows {
         self.request.iter().chain(&self.second_request)
     }
 
-    /// Returns how many requests wait at a member.
-    pub fn waiting_at(&self, row: &Row) -> usize {
-        let followed =
-            self.request.iter().filter(|it| it.member == row.member.id && it.is_waiting());
-        row.waiting.len() + followed.count()
-    }
-
     /// Returns the kind of the story's step that is shown.
     pub fn step(&self) -> Option<Kind> {
         self.script.as_ref().map(|script| script.step.kind)

@@ -84,16 +84,6 @@ impl Text {
         self
     }
 
-    /// Sets its tone. A muted text isn't bold either.
-    pub fn emphasis(mut self, tone: Tone) -> Text {
-        if tone == Tone::Muted {
-            for span in self.0.iter_mut().filter(|it| !it.is_glyph()) {
-                span.font = if span.font.is_verbatim() { Font::Literal } else { Font::Word };
-            }
-        }
-        self.tone(tone)
-    }
-
     pub fn tone(mut self, tone: Tone) -> Text {
         for span in &mut self.0 {
             span.tone = tone;

@@ -51,6 +51,9 @@ impl KeyOverTime<'_> {
                 None => tombstone(painter, id, column),
             };
             mark.rect = mark.rect.clamp_x(band);
+            if marks.is_empty() {
+                mark.classes = format!("{} present", mark.classes).trim().into();
+            }
             if marks.last().is_none_or(|(_, later)| mark.rect.right <= later.rect.left) {
                 marks.push((change.revision, mark));
             }

@@ -10,6 +10,7 @@ use engine::{
         mvcc::{Revision, watcher::WatcherId},
         raft::Role,
         server::EtcdServer,
+        wal::{self, Decoded},
     },
     lab::insight::member_log::MemberLog,
     sim::{Action, Event, Machine, Peer, timeline::Timeline},
@@ -79,6 +80,19 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
 
 /// Returns true unless the element is a part of this member's log or store, and the engine contradicts it.
 pub fn is_true_of_member(element: &Element, machine: &Machine) -> bool {
+    // the WAL keeps the entries that the log in memory has dropped
+    if let (ElementKind::Inner(Inner::Record { index, term }), Some(server)) =
+        (&element.id.kind, &machine.server)
+        && *index < server.raft().raft.raft_log.first_index()
+    {
+        let records =
+            machine.disk.paths(wal::DIR).flat_map(|path| wal::inspect(&machine.disk.read(path)));
+        let terms = records.filter_map(|record| match record.decoded {
+            Ok(Decoded::Entry(entry)) if entry.index == *index => Some(entry.term),
+            Ok(_) | Err(_) => None,
+        });
+        return terms.last() == Some(*term) && !element.classes.contains("unsaved");
+    }
     is_true_of_log(element, machine)
         && machine.server.as_ref().is_none_or(|it| is_true_of_store(element, it))
 }

@@ -200,8 +200,12 @@ fn section(state: &State, view: View) -> Section<'_> {
     let has_story = opened(state).is_some_and(|it| it.story.is_some());
     let start = state.mode().section_start;
     let Some(session) = state.guide.director() else {
+        // an example directs no picture, but its programs have its names
+        let file = state.mode().file.filter(|_| state.ui.level == Level::Programs);
         return Section {
             start,
+            client_names: file.map_or(&[], |it| &it.client_names),
+            band: file.and_then(|it| it.band.as_ref()),
             hides_future: has_story,
             hides_steps: has_story,
             ..Section::default()

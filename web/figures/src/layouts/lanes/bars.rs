@@ -193,6 +193,10 @@ impl LanesBuilder<'_> {
         for bar in bars.iter_mut().rev() {
             let rect = bar.element.rect;
             let is_hidden = covers.iter().any(|it| it.contains_rect(rect));
+            // an entry brings its words along, and a later one may lie on them
+            if covers.iter().any(|it| it.intersects(rect)) {
+                bar.element.captions.clear();
+            }
             if !self.chart.write_on(&mut bar.element, &bar.wordings, &covers)
                 && bar.needs_name
                 && !is_hidden

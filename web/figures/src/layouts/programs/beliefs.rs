@@ -167,7 +167,7 @@ impl Drawing<'_, '_> {
             lane.program,
             lane.version,
             figure,
-            figure.below(theme.line_height).with_x_of(column),
+            figure.below(theme.line_height + theme.gap).with_x_of(column),
         );
 
         for Stretch { start, end, sentence, is_wrong } in &lane.stretches {
@@ -344,7 +344,7 @@ impl Drawing<'_, '_> {
         };
         let y = y - theme.gap - theme.line_height / 2 - 1;
         let points =
-            [(left.midpoint(right), Anchor::Middle), (left, Anchor::Start), (right, Anchor::End)];
+            [(left, Anchor::Start), (left.midpoint(right), Anchor::Middle), (right, Anchor::End)];
         self.note(space, name, &[word.bold()], &points.map(|(x, anchor)| (Point { x, y }, anchor)));
     }
 

@@ -22,7 +22,7 @@ use account::answer::Answer;
 
 const BAR_HEIGHT: Em = Em(3.0);
 /// Between the bar and the store's numbers.
-const TITLE_HEIGHT: Em = Em(2.8);
+const TITLE_HEIGHT: Em = Em(2.5);
 const CIRCLE: Em = Em(2.0);
 pub(super) const MIN_KEY_HEIGHT: Em = Em(2.1);
 pub(super) const MAX_KEY_HEIGHT: Em = Em(3.5);

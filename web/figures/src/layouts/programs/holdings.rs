@@ -23,7 +23,7 @@ const MIN_NARROW_COLUMN_WIDTH: Em = Em(6.2);
 const MAX_COLUMN_WIDTH: Em = Em(19.0);
 /// What a client holds stands beside it, and on a narrow stage above it.
 const MIN_COLUMN_WIDTH: Em = Em(12.0);
-const CLIENTS_HEIGHT: Em = Em(5.8);
+const CLIENTS_HEIGHT: Em = Em(6.2);
 const STACKED_CLIENTS_HEIGHT: Em = Em(8.2);
 const FIGURE: Em = Em(3.1);
 const STACKED_FIGURE: Em = Em(2.1);
@@ -176,5 +176,5 @@ fn copy_titles(out: &ProgramsBuilder, held: &HeldValue) -> Vec<Text> {
     let keyed = out.painter.key_wordings(&held.key).filter(|_| !is_obvious);
     let keyed = keyed.map(|key| key + Text::literal("·") + copy.clone());
     let tone = if is_stale { Tone::Alarm } else { Tone::Muted };
-    keyed.chain([copy.clone()]).map(|it| it.tone(tone)).collect()
+    keyed.chain([copy.clone(), Text::literal(held.revision)]).map(|it| it.tone(tone)).collect()
 }

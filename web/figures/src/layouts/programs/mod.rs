@@ -65,23 +65,30 @@ pub fn draw(
     let theme =
         themes.find(|it| it.px(GROWN_SIZE.0) <= width && it.px(GROWN_SIZE.1) + links(it) <= height);
     let theme = theme.unwrap_or(options.theme.with_type_size(TYPE_SIZE));
-    let mut stage = Rect::from_size(width, height)
+    let whole = Rect::from_size(width, height)
         .expand(-1)
         .at_most(theme.px(MAX_SIZE.0), theme.px(MAX_SIZE.1));
-    // without a line of its own, the count of hidden programs stands in the corner
-    let footer = Rect { top: stage.bottom - theme.button_height, ..stage };
-    stage.take_bottom(links(&theme));
-    let is_narrow = width < theme.px(WIDE_WIDTH);
+    let (is_narrow, is_over_time) =
+        (width < theme.px(WIDE_WIDTH), source.choice.layer == CloseUpLayer::Beliefs);
 
     disks.clients.update(source.timeline);
-    let mut capacity = holdings::capacity(&theme, stage, is_narrow);
-    let (room, is_over_time) =
-        (beliefs::capacity(&theme, stage), source.choice.layer == CloseUpLayer::Beliefs);
-    if is_over_time && disks.clients.has_beliefs() {
-        capacity.programs = room.0;
+    let read = |has_footer: bool| {
+        let mut stage = whole;
+        let footer =
+            stage.take_bottom(if has_footer { theme.button_height + theme.gap } else { 0 });
+        let (mut capacity, room) =
+            (holdings::capacity(&theme, stage, is_narrow), beliefs::capacity(&theme, stage));
+        if is_over_time && disks.clients.has_beliefs() {
+            capacity.programs = room.0;
+        }
+        let view = ProgramsView::new(source, steps, &disks.clients, capacity);
+        (BeliefChart::new(source, steps, &disks.clients, &view.shown, room), view, stage, footer)
+    };
+    let (mut chart, mut view, mut stage, mut footer) = read(has_links);
+    // the programs that have no room are counted in the line of the links
+    if !has_links && !view.hidden.is_empty() {
+        (chart, view, stage, footer) = read(true);
     }
-    let view = ProgramsView::new(source, steps, &disks.clients, capacity);
-    let chart = BeliefChart::new(source, steps, &disks.clients, &view.shown, room);
 
     let mut out = ProgramsBuilder {
         source,
@@ -225,7 +232,7 @@ impl ProgramsBuilder<'_> {
                 Style::Clear,
                 rect,
             );
-            self.scene.remove_labels_at(rect);
+
             self.button(link.hue(Hue::You), name, target);
         }
     }

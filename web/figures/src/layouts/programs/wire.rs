@@ -137,7 +137,7 @@ fn message(out: &ProgramsBuilder, program: &ProgramView) -> Option<Message> {
                 .chain((hue == Hue::Alarm).then(|| Text::literal(409)))
                 .collect(),
             hue,
-            is_upward: false,
+            is_upward: update.is_written.is_some(),
             is_open: update.is_written.is_none(),
         });
     }
@@ -173,7 +173,8 @@ fn message(out: &ProgramsBuilder, program: &ProgramView) -> Option<Message> {
     Some(Message {
         wordings,
         hue: hue(program, traffic),
-        is_upward: is_upward(traffic),
+        // an API server has an answer of its own
+        is_upward: is_upward(traffic) || is_object && traffic.answer().is_some(),
         is_open: traffic.open_request().is_some(),
     })
 }
@@ -201,8 +202,10 @@ fn state(out: &ProgramsBuilder, program: &ProgramView) -> Vec<Text> {
                 out.view.etcd.keys.iter().find(|it| it.key == *key).and_then(|it| it.client);
             owner.map(|client| Text::note(text.watches_key(client)))
         }
-        Some(Stream::Watch(_, Some(start))) => Some(Text::note(out.words.store.watch_from(*start))),
-        Some(Stream::Watch(_, None) | Stream::KeepAlive) | None => None,
+        Some(Stream::Watch(_, Some(start))) if program.held.is_none() => {
+            Some(Text::note(out.words.store.watch_from(*start)))
+        }
+        Some(Stream::Watch(..) | Stream::KeepAlive) | None => None,
     };
     named.into_iter().chain(detail).chain([word]).collect()
 }

@@ -9,7 +9,7 @@ use crate::read::{
 use account::{
     cluster::frame::MemberView,
     steps::leases::{LeaseLog, Revocation},
-    survey::{is_removed, servers},
+    survey::{is_removed, recent_acts, servers},
 };
 use engine::{
     base::{Bytes, MachineId, Time},
@@ -59,8 +59,12 @@ impl ChosenLease {
         let alive = lessor
             .map(|it| if source.section.start.is_some() { it.leases() } else { log.newest_of(it) });
         let first = alive.and_then(|leases| Some(leases.first()?.id));
-        let last_revoked = revocations(timeline, log).next_back().map(|it| it.lease);
-        let id = clicked.or(listed.as_ref().map(|kv| kv.lease)).or(first).or(last_revoked)?;
+        let last_revoked = revocations(timeline, log).next_back();
+        // one that has ended since your last action is what there is to see
+        let acted = recent_acts(timeline).next().map_or(0, |act| act.moment);
+        let just_revoked = last_revoked.filter(|it| it.moment > acted).map(|it| it.lease);
+        let chosen = clicked.or(listed.as_ref().map(|kv| kv.lease)).or(just_revoked);
+        let id = chosen.or(first).or(last_revoked.map(|it| it.lease))?;
 
         let listed = listed.filter(|kv| kv.lease == id).map(|kv| kv.key);
         if let Some(lease) = lessor.and_then(|it| it.lookup(id)) {

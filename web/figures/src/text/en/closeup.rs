@@ -293,5 +293,7 @@ words! {
         lacks_lease: "hasn’t applied the grant";
         keepalive: "keepalive";
         whole_ttl(extra: u64): { 0 => "the whole TTL again", _ => "the whole TTL again, and {extra} s" };
+        crashed_with(left: &str): "had {left} left when it crashed";
+        had_left(left: &str): "had {left}";
     }
 }

@@ -108,7 +108,7 @@ words! {
         entries(first: u64, last: u64): "entries {first}–{last}";
         committed(index: u64): "{index} is committed";
         probe(index: u64): "do you have my {index}?";
-        how_far: "what’s your commit index?";
+        how_far: "what’s committed?";
         fields: "Fields";
         table_waits: "Waits";
         value: "value";

@@ -56,8 +56,8 @@ words! {
         beliefs: "What each believed";
         believes: "believes";
         copy: "copy";
-        copy_of(revision: i64): "copy of {revision}";
-        is_behind(held: i64, found: i64): "the copy is of {held}, but etcd has {found}";
+        copy_of(revision: i64): "copy of rev. {revision}";
+        is_behind(held: i64, found: i64): "the copy is of revision {held}, but etcd has {found}";
         was_current(held: i64): "its read found {held} too";
         create: "create";
         update: "update";

@@ -217,10 +217,10 @@ fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
         places
     };
     let forward = press_all(true);
-    assert_eq!(forward.last(), Some(&(lesson(LECTURE).steps.len() - 1, 5, None, None)));
+    assert_eq!(forward.last(), Some(&(lesson(LECTURE).steps.len() - 1, 0, Some(1), None)));
     let positions = forward.iter().filter(|(_, _, position, _)| position.is_some());
     let beats = forward.iter().filter(|(.., walked)| walked.is_some());
-    assert_eq!((positions.count(), beats.count()), (21, 13), "{forward:?}");
+    assert_eq!((positions.count(), beats.count()), (25, 13), "{forward:?}");
     assert_eq!(press_all(false), Vec::from_iter(forward.into_iter().rev()));
 }
 

@@ -6,9 +6,13 @@
 //!  (c2) ─── (n2)     cat ── ▬▬▬▬▬▬▬▭▭▭  8 s left
 //! ```
 
+use super::duration;
 use crate::{
     layouts::closeup::CloseUpBuilder,
-    read::closeup::lease::{ChosenLease, LeaseRow},
+    read::closeup::{
+        lease::{ChosenLease, LeaseRow},
+        lifetime::{CountdownEnd, Lifetime},
+    },
     scene::{
         Anchor, CubicBezier, Element, ElementKind, Em, Hue, Point, Rect, Ring, Shape, Style, Text,
         Tone,
@@ -16,6 +20,7 @@ use crate::{
     widgets::{ClientFigure, LeaseGauge, Member, member::Timer, value_or_tombstone},
 };
 use account::survey::renewer;
+use engine::base::{MachineId, Time};
 
 const HEADINGS_HEIGHT: Em = Em(2.0);
 const MIN_ROW_HEIGHT: Em = Em(3.0);
@@ -49,10 +54,10 @@ pub(super) fn draw(out: &mut CloseUpBuilder, lease: &ChosenLease, rows: &[LeaseR
     let client = renewer(out.source.timeline.world(), lease.id)
         .filter(|(it, _)| out.source.read.omitted.shows_client(it.id));
     let side = theme.px(CIRCLE).min(pitch * 2 / 3);
-    let beside = match (is_narrow, client) {
-        (false, _) => theme.px(CLIENT_WIDTH),
-        (true, Some(_)) => side + theme.margin,
-        (true, None) => theme.gap,
+    let beside = match client {
+        None => theme.gap,
+        Some(_) if is_narrow => side + theme.margin,
+        Some(_) => theme.px(CLIENT_WIDTH),
     };
     let column = frame.take_left(beside);
 
@@ -157,15 +162,34 @@ fn member(
         scene.elements[first..].iter_mut().for_each(|element| element.classes += " faded");
     }
 
-    let text = &out.words.closeup;
+    let (text, taken) = (&out.words.closeup, scene.elements[scene.elements.len() - 1].rect.right);
     let (note, anchor) = match &row.lease {
         Some(held) if held.left.is_none() && !row.member.is_down() => {
-            rest.left = scene.elements[scene.elements.len() - 1].rect.right + theme.gap;
+            rest.left = taken + theme.gap;
             (Text::note(text.not_counting), Anchor::End)
+        }
+        Some(_)
+            if let Some(left) = left_at_crash(out, lease, id).filter(|_| row.member.is_down()) =>
+        {
+            rest.left = taken + theme.gap;
+            let left = duration(out.words, left);
+            let wordings =
+                [text.crashed_with(&left), text.had_left(&left)].map(|it| Text::note(it).bold());
+            (theme.fit(wordings, rest.width()), Anchor::End)
         }
         None if row.is_revoked => (Text::note(text.revoked).bold(), Anchor::Start),
         None if !row.member.is_down() => (Text::note(text.lacks_lease), Anchor::Start),
         Some(_) | None => return,
     };
     out.add(out.label(format!("note {id}"), [note], rest, anchor));
+}
+
+/// Returns the time that a leader had left when it crashed. Only the recording knows that.
+fn left_at_crash(out: &CloseUpBuilder, lease: &ChosenLease, member: MachineId) -> Option<Time> {
+    let lifetime = Lifetime::read(out.source.timeline, out.source.steps, member, lease);
+    let own = lifetime.countdowns.iter().rfind(|it| it.member == member)?;
+    let started = out.source.timeline.world().machine(member)?.started;
+    let is_this_crash = out.source.timeline.moment(started).is_none_or(|it| it.at <= own.last().at);
+    Some(own.last().left)
+        .filter(|left| own.end == CountdownEnd::Crashed && is_this_crash && *left > Time(0))
 }

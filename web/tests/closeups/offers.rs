@@ -183,6 +183,7 @@ fn a_lease_is_kept_alive_and_then_ends() {
     visitor.click(Attach, &["toy"]);
     visitor.click(LetTimePass, &[&EN.closeup.left("5.8 s")]);
     visitor.click(KeepAlive, &[EN.closeup.keepalive]);
+    visitor.tab.script("run 100ms");
     visitor.tab.hand(GestureMsg::Choose(Part::Leases, Choice::default()));
     visitor.click(SkipToEnd, &["revoked", "toy"]);
 }

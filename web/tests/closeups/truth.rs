@@ -333,9 +333,7 @@ impl Checks {
                 == (machine.id, server.term(), CountdownEnd::Running);
             self.that("lifetime", element, is_true && (is_smooth || !has_true_clock));
         }
-        for (member, note) in
-            named(close_up, "note n").into_iter().filter(|(_, it)| text(it) == "revoked")
-        {
+        for (member, note) in named(close_up, "note n").filter(|(_, it)| text(it) == "revoked") {
             let log = &lab.steps().leases;
             let has_revoked = log.revocations.iter().any(|it| it.member.0.to_string() == member);
             self.that("revoked", note, has_revoked && note.id.member == Some(opened.id));

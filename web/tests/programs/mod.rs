@@ -335,7 +335,7 @@ fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
         let ProgramsPicture { view, scene, .. } = picture(&tab.state, room);
         assert_eq!(flaws(&scene), [""; 0], "{room:?}");
         assert_eq!((scene.width, scene.height), room);
-        assert_eq!(view.shown.iter().count() + view.hidden.len(), 11);
+        assert_eq!(view.shown.len() + view.hidden.len(), 11);
         let hidden_keys = view.etcd.store.as_ref().expect("a store").hidden_keys;
         assert_eq!(view.etcd.keys.len() + hidden_keys, stored);
 
@@ -349,9 +349,9 @@ fn a_watch_is_labelled_with_the_revision_at_which_it_begins() {
     let mut tab = after("put a 1; put a 2; c2: watch a; c3: watch b --rev=2; run 300ms");
     assert_shows(&tab, LAPTOP, &[&EN.store.watch_from(4), &EN.store.watch_from(2)]);
 
-    // an event only moves the revision at which its client would resume
+    // after an event, its copy says how far it has come
     tab.script("put a 3; run 1s; put c 1; run 1s");
-    assert_shows(&tab, LAPTOP, &[&EN.store.watch_from(4), &EN.store.watch_from(2)]);
+    assert_shows(&tab, LAPTOP, &[&EN.programs.copy_of(4), &EN.store.watch_from(2)]);
 }
 
 #[test]

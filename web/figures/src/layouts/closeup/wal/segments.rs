@@ -164,16 +164,7 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
         let is_newest = at + 1 == files.len();
         let percent = is_newest.then(|| percent_full(rows, wal));
         sheet(&mut out, file, percent, frame);
-        let mut line = frame.shrink_x(theme.gap);
-        let pitch = line.width() / columns as i32;
-        // entries with words share the room that the file doesn't use yet
-        let has_words =
-            |column: &Column| file.entry(column).is_some_and(|(it, _)| is_wordy(&it.label));
-        let spare = pitch * columns.saturating_sub(own.len()) as i32;
-        let extra = spare / own.iter().filter(|it| has_words(it)).count().max(1) as i32;
-        let extra = extra.min(theme.px(WORDS_PITCH) - pitch).max(0);
-        for column in &own {
-            let cell = line.take_left(pitch + if has_words(column) { extra } else { 0 });
+        for (column, cell) in own.iter().zip(cells(&theme, file, &own, columns, frame)) {
             entry(&mut out, rows, file, column, cell);
             placed.push((*column, cell));
         }
@@ -187,6 +178,19 @@ pub(super) fn draw(source: &PartSource, rows: &Rows, wal: &Wal, newest: &mut Wal
         &[(CloseUpLayer::First, ""), (CloseUpLayer::Records, source.words.closeup.records)],
     );
     out.result
+}
+
+/// Divides a file that has room for so many columns. Entries with words share the room that it doesn't use yet.
+fn cells(theme: &Theme, file: &WalFile, own: &[Column], room: usize, frame: Rect) -> Vec<Rect> {
+    let mut line = frame.shrink_x(theme.gap);
+    let pitch = line.width() / room as i32;
+    let has_words = |column: &Column| file.entry(column).is_some_and(|(it, _)| is_wordy(&it.label));
+    let spare = pitch * room.saturating_sub(own.len()) as i32;
+    let extra = spare / own.iter().filter(|it| has_words(it)).count().max(1) as i32;
+    let extra = extra.min(theme.px(WORDS_PITCH) - pitch).max(0);
+    own.iter()
+        .map(|column| line.take_left(pitch + if has_words(column) { extra } else { 0 }))
+        .collect()
 }
 
 fn is_wordy(label: &Label) -> bool {

@@ -122,11 +122,7 @@ pub(super) fn draw(source: &PartSource, disks: &mut Disks) -> (Rows, CloseUp) {
             client(&mut out, own, &frames, line);
         }
         notes(&mut out, &rows, &lanes, &block, &frames);
-        if let Some(stem) = lanes.iter().map(|lane| scale.start_of(lane.cursor.next)).min() {
-            let right = stem.min(frames.buffer.left - theme.margin) - theme.padding;
-            let name = Text::note(out.words.closeup.watchers_heading).bold();
-            out.add(out.label("watchers", [name], Rect { right, ..frames.headings }, Anchor::End));
-        }
+        heading(&mut out, &lanes, scale, &frames);
     }
     super::links(&mut out, CloseUpLayer::First);
     let close_up = out.result;
@@ -187,6 +183,16 @@ impl Frames {
             let place = self.headings.with_x_of(self.received.shrink_x(theme.gap));
             out.add(out.label("received", heading(words.closeup.has_got), place, Anchor::Start));
         }
+    }
+}
+
+/// Names the flags, to the left of their stems.
+fn heading(out: &mut CloseUpBuilder, lanes: &[Lane], scale: Scale, frames: &Frames) {
+    let theme = out.theme;
+    if let Some(stem) = lanes.iter().map(|lane| scale.start_of(lane.cursor.next)).min() {
+        let right = stem.min(frames.buffer.left - theme.margin) - theme.padding;
+        let name = Text::note(out.words.closeup.watchers_heading).bold();
+        out.add(out.label("watchers", [name], Rect { right, ..frames.headings }, Anchor::End));
     }
 }
 

@@ -206,12 +206,10 @@ fn the_released_lecture_and_short_course_have_their_steps_in_the_same_places() {
     // Slide 4 has another seed, with which the first pre-vote succeeds. On slide 29, the services
     // register before their caller starts.
     let added_to_lecture = [(4, 0, "cluster 3 --seed=4"), (29, 4, "run 1s")];
-    // The lecture's last three slides follow the released ones.
-    for (name, added, appended) in [(LECTURE, &added_to_lecture[..], 3), (SHORT_COURSE, &[], 0)] {
+    for (name, added) in [(LECTURE, &added_to_lecture[..]), (SHORT_COURSE, &[])] {
         let mut files = include_str!("../kept_lessons/adf0f144.md").split("=== ");
         let text = files.find_map(|file| file.strip_prefix(name)?.strip_prefix('\n')).expect(name);
         let mut today = steps(named(&all, name));
-        today.truncate(today.len() - appended);
         for (number, position, command) in added {
             assert_eq!(today[number - 1].1.remove(*position), *command);
         }

@@ -77,9 +77,12 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     // a stopped client sends nothing more
     browser.point_and_click(".programs [aria-label*=c2]", "").await?;
     browser.point_and_click(".popover button", EN.stage.pause).await?;
-    browser.until("document.querySelector('.programs').textContent.includes('frozen')").await?;
+    browser.until("document.body.textContent.includes('c2 is frozen')").await?;
+    let sent = "document.querySelector('.programs').textContent.match(/\\d+ of 600 sent/)[0]";
+    let sent_before = browser.eval(sent).await?;
     browser.shots("clients").await?;
     run(&browser, "run 3s").await?;
+    assert_eq!(browser.eval(sent).await?, sent_before);
     show(&browser, "metrics").await?;
     browser.until("document.querySelectorAll('.plot canvas').length === 8").await?;
     let drawn = "(() => { const all = [...document.querySelectorAll('.plot canvas')]; \

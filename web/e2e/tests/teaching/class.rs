@@ -76,7 +76,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
     assert_eq!(moved, [0; 0], "the picture keeps its rectangle");
     assert!(bets == results && bets.len() > 15, "{bets:?} and {results:?}");
-    // the recap comes before its five pictures, and after the last question
+    // the recap comes before its pictures, and after the last question
     browser.press("PageUp").await?;
     browser.sees(".recap .learned", "majority").await?;
     browser.press("PageUp").await?;

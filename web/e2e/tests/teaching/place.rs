@@ -25,9 +25,9 @@ async fn until_at(browser: &Browser, selector: &str, top_px: f64) -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_side_figure_stays_through_a_change_of_language_a_reload_and_play() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=16-lease-ttl.6").await?;
-    let figure = "[data-section='6-3'] .cluster";
+    let figure = "[data-section='6-2'] .cluster";
     scroll_to(&browser, figure, 120.0).await?;
-    browser.until("location.hash === '#lesson=16-lease-ttl.6&figure=3'").await?;
+    browser.until("location.hash === '#lesson=16-lease-ttl.6&figure=2'").await?;
     let title = "document.title === `${document.querySelector('h1').innerText} · etcdscope`";
     assert_eq!(browser.eval(title).await?, true);
 
@@ -40,12 +40,12 @@ async fn a_side_figure_stays_through_a_change_of_language_a_reload_and_play() ->
     until_at(&browser, figure, 120.0).await?;
 
     // the section's heading is below the reading line
-    scroll_to(&browser, "[data-section='6-3']", 400.0).await?;
+    scroll_to(&browser, "[data-section='6-2']", 400.0).await?;
     browser.act(&format!("document.querySelector(\"{figure} .take\").click()")).await?;
     browser.until("!document.querySelector('.article') && document.title === 'etcdscope'").await?;
     browser.eval("history.back()").await?;
     browser.until("!!document.querySelector('.article')").await?;
-    until_at(&browser, "[data-section='6-3']", 400.0).await?;
+    until_at(&browser, "[data-section='6-2']", 400.0).await?;
     browser.assert_quiet().await
 }
 

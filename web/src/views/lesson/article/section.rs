@@ -72,13 +72,13 @@ pub(super) fn Section(props: &SectionProps) -> Html {
     let above = prose.paragraphs(above);
     let (middle, below) = match medium {
         Medium::Screen { is_quoted, .. } => (
-            live(props, session, prose, on),
+            if step.is_text_only { Html::default() } else { live(props, session, prose, on) },
             text_below(session, prose.paragraphs(below), *is_quoted, *words, on),
         ),
         Medium::Paper { question, task, below_figure } => {
             let below = if step.predict.is_some() { &[] } else { below };
             let asked = asked_on_paper(session, prose, *question, *task);
-            let figure = figure.as_ref().map(figure::on_paper);
+            let figure = figure.as_ref().filter(|_| !step.is_text_only).map(figure::on_paper);
             (html! { <>{ figure }{ below_figure.clone() }{ asked }</> }, prose.paragraphs(below))
         }
     };
@@ -91,7 +91,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
                 <h3>{ step.title.clone() }</h3>
             }
             { above }
-            if !step.is_text_only { { middle } }
+            { middle }
             { below }
             { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
             { step.real_life.as_ref().map(|it| real_life(prose, it)).unwrap_or_default() }

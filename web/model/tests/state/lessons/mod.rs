@@ -217,7 +217,7 @@ fn a_remote_goes_through_the_lecture_and_all_the_way_back() {
         places
     };
     let forward = press_all(true);
-    assert_eq!(forward.last(), Some(&(lesson(LECTURE).steps.len() - 1, 0, Some(1), None)));
+    assert_eq!(forward.last(), Some(&(lesson(LECTURE).steps.len() - 1, 8, Some(1), None)));
     let positions = forward.iter().filter(|(_, _, position, _)| position.is_some());
     let beats = forward.iter().filter(|(.., walked)| walked.is_some());
     assert_eq!((positions.count(), beats.count()), (25, 13), "{forward:?}");

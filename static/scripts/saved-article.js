@@ -62,7 +62,10 @@
   function fitFigures() {
     /** @type {{ from: number, height: number, stacked: boolean }[][]} For each figure, by growing width of the window. */
     const sizes = JSON.parse(saved()?.getAttribute('data-sizes') ?? '[]');
-    saved()?.querySelectorAll('.cluster > .figure').forEach((figure, index) => {
+    saved()?.querySelectorAll('.section').forEach((section, index) => {
+      // a section of text has sizes too, but no figure
+      const figure = section.querySelector('.cluster > .figure');
+      if (!figure) return;
       const { height, stacked } = sizes[index].reduce((size, next) => (next.from <= innerWidth ? next : size));
       figure.setAttribute('style', `--height: ${height}`);
       figure.classList.toggle('stacked', stacked);

@@ -66,7 +66,10 @@ pub(super) fn draw(out: &mut ProgramsBuilder, program: &ProgramView, from: Point
     } else {
         Rect { left: from.x + theme.margin, ..way }
     };
-    let Some(Message { wordings, hue, is_upward, is_open }) = message(out, program) else {
+    // an old answer mustn't hide that its client is frozen
+    let message = message(out, program)
+        .filter(|it| !program.is_paused || it.is_open || program.transit.is_some());
+    let Some(Message { wordings, hue, is_upward, is_open }) = message else {
         let (style, hue) = if program.is_cut_off {
             (Style::Broken, Hue::Alarm)
         } else {

@@ -5,16 +5,13 @@ use super::{Point, PointF};
 /// The way of a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MotionPath {
-    CubicBezier(CubicBezier),
     Polyline(Vec<Point>),
 }
 
 impl MotionPath {
     pub fn at(&self, progress: f64) -> PointF {
-        match self {
-            MotionPath::CubicBezier(curve) => curve.at(progress),
-            MotionPath::Polyline(points) => along(points, progress),
-        }
+        let MotionPath::Polyline(points) = self;
+        along(points, progress)
     }
 }
 

@@ -15,7 +15,6 @@ pub struct Flex<Name> {
     min_height: i32,
     grow: i32,
     gap: i32,
-    padding_y: i32,
 }
 
 /// Where the named boxes are.
@@ -25,16 +24,7 @@ pub struct Frames<Name>(Vec<(Name, Rect)>);
 impl<Name: Copy + PartialEq> Flex<Name> {
     pub fn row(children: Vec<Self>) -> Self {
         let direction = FlexDirection::Row;
-        Flex {
-            name: None,
-            direction,
-            children,
-            min_width: 0,
-            min_height: 0,
-            grow: 0,
-            gap: 0,
-            padding_y: 0,
-        }
+        Flex { name: None, direction, children, min_width: 0, min_height: 0, grow: 0, gap: 0 }
     }
 
     pub fn column(children: Vec<Self>) -> Self {
@@ -70,11 +60,6 @@ impl<Name: Copy + PartialEq> Flex<Name> {
         Flex { gap, ..self }
     }
 
-    /// Sets the room above and below its children.
-    pub fn padding_y(self, padding_y: i32) -> Self {
-        Flex { padding_y, ..self }
-    }
-
     /// Returns the height before anything grows. That's cheaper than placing each plan to try it.
     pub fn min_height(&self) -> i32 {
         let heights = self.children.iter().map(Flex::min_height);
@@ -83,7 +68,7 @@ impl<Name: Copy + PartialEq> Flex<Name> {
         } else {
             heights.reduce(|above, height| above + self.gap + height).unwrap_or(0)
         };
-        self.min_height.max(content + 2 * self.padding_y)
+        self.min_height.max(content)
     }
 
     /// Fills an area. Nothing shrinks, so the frames may reach below it.
@@ -102,14 +87,12 @@ impl<Name: Copy + PartialEq> Flex<Name> {
     fn insert(&self, tree: &mut TaffyTree) -> TaffyResult<NodeId> {
         let children = self.children.iter().map(|child| child.insert(tree));
         let children = children.collect::<TaffyResult<Vec<_>>>()?;
-        let padding_y = length(self.padding_y as f32);
         let style = Style {
             flex_direction: self.direction,
             flex_grow: self.grow as f32,
             flex_shrink: 0.0,
             size: Size::from_lengths(self.min_width as f32, self.min_height() as f32),
             gap: length(self.gap as f32),
-            padding: taffy::Rect { top: padding_y, bottom: padding_y, ..taffy::Rect::zero() },
             ..Style::DEFAULT
         };
 

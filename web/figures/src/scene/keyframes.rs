@@ -44,10 +44,8 @@ impl Actor {
 
         let Flight { way, sent, due } = self.element.flight()?;
         let real_ms = |virtual_us: f64| virtual_us / 1000.0 / rate;
-        let pieces = match way {
-            MotionPath::CubicBezier(_) => CURVE_PIECES,
-            MotionPath::Polyline(points) => (points.len() - 1).min(CURVE_PIECES),
-        };
+        let MotionPath::Polyline(points) = way;
+        let pieces = (points.len() - 1).min(CURVE_PIECES);
         Some(Keyframes {
             start_ms: clock.real_ms - real_ms(clock.virtual_us? - sent.us() as f64),
             duration_ms: real_ms(due.since(*sent).us() as f64),

@@ -7,32 +7,18 @@ use crate::read::Piece;
 #[derive(Clone, Copy)]
 pub struct Scale<'a> {
     pub columns: &'a [Column],
-    /// The number of columns that there's room for.
-    pub capacity: usize,
     pub left: i32,
     pub right: i32,
-    first_width: i32,
     pitch: i32,
-    /// That of a run of etcd's own entries.
-    internal_width: i32,
     /// If the columns have widths of their own: where each begins, and where the last ends.
     edges: &'a [i32],
 }
 
 impl<'a> Scale<'a> {
-    /// Returns columns of equal width.
+    /// Returns columns of equal width, in a frame that has room for `capacity` of them.
     pub fn new(columns: &'a [Column], capacity: usize, frame: Rect) -> Scale<'a> {
         let pitch = frame.width() / capacity as i32;
-        Scale {
-            columns,
-            capacity,
-            left: frame.left,
-            right: frame.right,
-            first_width: pitch,
-            pitch,
-            internal_width: pitch,
-            edges: &[],
-        }
+        Scale { columns, left: frame.left, right: frame.right, pitch, edges: &[] }
     }
 
     /// Returns the edges of columns with these widths.
@@ -47,27 +33,6 @@ impl<'a> Scale<'a> {
     /// Gives each column its own width. There's one more edge than there are columns.
     pub fn with_edges(self, edges: &'a [i32]) -> Scale<'a> {
         Scale { edges, ..self }
-    }
-
-    /// Narrows the first column, if it's a fold, and shares out what that saves.
-    pub fn with_fold_width(self, width: i32) -> Scale<'a> {
-        if width < self.pitch && self.columns.first().is_some_and(Column::is_fold) {
-            Scale { first_width: width, pitch: self.pitch_beside(width), ..self }
-        } else {
-            self
-        }
-    }
-
-    /// Narrows the runs of etcd's own entries. A run that arrives only widens the others if it `is_shared`.
-    pub fn with_internal_width(self, width: i32, is_shared: bool) -> Scale<'a> {
-        let width = width.min(self.pitch);
-        let is_first = self.columns.first().is_some_and(|it| it.is_internal);
-        let first_width = if is_first { width } else { self.first_width };
-        let later =
-            self.columns.iter().skip(1).filter(|it| it.is_internal && is_shared).count() as i32;
-        let rest = self.right - self.left - first_width - later * width;
-        let pitch = rest / (self.capacity as i32 - 1 - later).max(1);
-        Scale { first_width, pitch, internal_width: width, ..self }
     }
 
     /// Returns the part of a line that a column has, counted from 0.
@@ -102,20 +67,6 @@ impl<'a> Scale<'a> {
     }
 
     fn edge(&self, position: usize) -> i32 {
-        if let Some(edge) = self.edges.get(position) {
-            *edge
-        } else if position == 0 {
-            self.left
-        } else {
-            let earlier = self.columns.iter().take(position).skip(1);
-            let saved = earlier.filter(|it| it.is_internal).count() as i32
-                * (self.pitch - self.internal_width);
-            self.left + self.first_width + self.pitch * (position as i32 - 1) - saved
-        }
-    }
-
-    /// Returns the width of the other columns if one has this width.
-    fn pitch_beside(&self, width: i32) -> i32 {
-        (self.right - self.left - width) / (self.capacity as i32 - 1).max(1)
+        self.edges.get(position).copied().unwrap_or(self.left + self.pitch * position as i32)
     }
 }

@@ -80,8 +80,6 @@ pub enum ElementKind {
     },
     /// The entries that a member lacks.
     Missing,
-    Applied,
-    AppliedCaption,
     /// Why a log or a store is blank.
     Blank(Axis),
 
@@ -105,7 +103,6 @@ pub enum ElementKind {
     },
     Compacted,
     Value(Bytes),
-    Revision,
 
     /// Something to press or to drag, or what that leads to.
     Grip(HandleId),
@@ -473,8 +470,6 @@ impl ElementKind {
             | PendingCaption
             | Entries { .. }
             | Missing
-            | Applied
-            | AppliedCaption
             | MoreKeys
             | MoreWatchers
             | Blank(_)
@@ -483,7 +478,6 @@ impl ElementKind {
             | Change { .. }
             | Changes { .. }
             | Value(_)
-            | Revision
             | Request(_)
             | Flag
             | Socket(..)
@@ -496,7 +490,7 @@ impl ElementKind {
     /// Returns true if the element's place along its row is what it says. It then moves in its own beat.
     pub(super) fn is_marker(&self) -> bool {
         use ElementKind::*;
-        matches!(self, Applied | AppliedCaption | Generation { .. } | Compacted)
+        matches!(self, Generation { .. } | Compacted)
             || matches!(self, Inner(self::Inner::Watcher(_) | self::Inner::Level(_)))
     }
 

@@ -89,8 +89,6 @@ pub struct PeerProgress {
     pub paused: bool,
     /// The index of the snapshot that is being sent; 0 for none.
     pub snapshot: Index,
-    /// The leader has heard from the member since it last checked its quorum.
-    pub active: bool,
 }
 
 impl Group {
@@ -172,7 +170,6 @@ pub fn peers(raft: &Raft, names: &Names) -> Vec<PeerProgress> {
         full: progress.inflights.is_full(),
         paused: progress.is_paused(),
         snapshot: progress.pending_snapshot,
-        active: progress.recent_active,
     });
     let mut all: Vec<PeerProgress> = all.collect();
     all.order_by_key(|peer| peer.id);

@@ -39,8 +39,6 @@ pub struct LayoutHints {
     pub omitted: Omitted,
     pub has_long_keys: bool,
     pub has_long_values: bool,
-    /// The bytes of the longest key.
-    pub key_bytes: usize,
     /// The digits of the newest applied index.
     pub digits: usize,
 }
@@ -66,7 +64,6 @@ impl LayoutHints {
 
             has_long_keys: keys.iter().any(|(key, _)| key.len() > SHORT_BYTES),
             has_long_values: oldest_values.any(|row| row.kv.value.len() > SHORT_BYTES),
-            key_bytes: keys.iter().map(|(key, _)| key.len()).max().unwrap_or(0),
 
             digits: server.map_or(0, |it| it.applied()).to_string().len(),
         }

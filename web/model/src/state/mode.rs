@@ -60,8 +60,6 @@ pub struct StepMode {
     pub is_open: bool,
     /// It arranges the picture. A demo's step doesn't, because it looks as its run did.
     pub directs_picture: bool,
-    /// It also chooses what a close-up is about, until the reader acts.
-    pub chooses_subject: bool,
     pub has_question: bool,
     /// The question is open, so nothing may give its answer away.
     pub hides_outcome: bool,
@@ -77,7 +75,6 @@ impl StepMode {
         StepMode {
             is_open: true,
             directs_picture,
-            chooses_subject: directs_picture && !session.answers.has_acted,
             has_question: directs_picture && step.predict.is_some(),
             hides_outcome: session.is_undecided(),
             has_task: step.goal.is_some(),

@@ -56,8 +56,6 @@ pub struct Entry {
     pub term: Term,
     pub label: Label,
     pub is_followed: bool,
-    /// It's a write that some member has applied, so it's committed, whatever this one knows.
-    pub is_applied_anywhere: bool,
     /// It's a put that was applied, but made no revision.
     pub is_refused: bool,
     /// It's a delete or a transaction that was applied, but made no revision.
@@ -77,7 +75,6 @@ impl Entry {
             term: 0,
             label,
             is_followed: false,
-            is_applied_anywhere: false,
             is_refused: false,
             changed_nothing: false,
         }
@@ -95,7 +92,6 @@ impl Entry {
         let has_no_revision =
             is_applied_anywhere && knows_revisions && timeline.revision_of(entry.index).is_none();
         Entry {
-            is_applied_anywhere,
             is_refused: has_no_revision && is_put,
             changed_nothing: has_no_revision && may_write,
             ..self

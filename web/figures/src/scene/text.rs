@@ -39,6 +39,11 @@ impl Text {
         Text::new(text.to_string(), Font::Literal)
     }
 
+    /// The sign for what is left out.
+    pub fn ellipsis() -> Text {
+        Text::literal("…").tone(Tone::Muted)
+    }
+
     /// Bytes or code, in letters of equal width.
     pub fn mono(text: impl Into<String>) -> Text {
         Text::new(text.into(), Font::Mono)

@@ -77,7 +77,7 @@ impl DatabaseRow<'_> {
         let width = frame.width() - theme.gap;
         match (&rows[..], count) {
             (_, Some(0)) => Vec::new(),
-            ([], _) => vec![Text::literal("…").tone(Tone::Muted)],
+            ([], _) => vec![Text::ellipsis()],
             ([(_, label)], _) => {
                 let side = (frame.width().min(frame.height()) * 4 / 5).min(theme.px(MAX_FACE));
                 let value = painter.label_word(label, width).with_glyph_size(side);

@@ -198,7 +198,7 @@ impl KeyLine<'_> {
     /// Returns "…", with a cross if the fold has deletes, and their number if it has several.
     fn fold(&self, painter: &Painter, piece: Piece, fold: Fold, frame: Rect) -> Element {
         let theme = &painter.theme;
-        let dots = Text::literal("…").tone(Tone::Muted);
+        let dots = Text::ellipsis();
         let side = theme.glyph.min(frame.height()).min(frame.width());
         let cross = Text::glyph(Glyph::Cross, side, "del");
         let wordings = match fold.tombstones {

@@ -64,7 +64,7 @@ impl Log<'_> {
             match column.is_fold() {
                 _ if rows.is_housekeeping(position) => 0,
                 true if is_own && rows.omitted.indexes => 0,
-                true => theme.width(&ellipsis()) + theme.padding,
+                true => theme.width(&Text::ellipsis()) + theme.padding,
                 false => height + theme.gap,
             }
         };
@@ -167,7 +167,7 @@ impl Log<'_> {
                 .map(|it| Text::literal(it).bold())
                 .into();
         }
-        let text = theme.fit(wordings.into_iter().chain([ellipsis()]), rect.width());
+        let text = theme.fit(wordings.into_iter().chain([Text::ellipsis()]), rect.width());
 
         // a box around committed entries would suggest that a compaction has removed them
         let style = match first.safety {
@@ -223,10 +223,6 @@ impl Log<'_> {
         let script = self.rows.script.as_ref();
         script.is_some_and(|script| script.member == self.row.member.id && script.step.kind == kind)
     }
-}
-
-fn ellipsis() -> Text {
-    Text::literal("…").tone(Tone::Muted)
 }
 
 /// A follower's entry is a copy of its leader's, and the leader's comes from the request.

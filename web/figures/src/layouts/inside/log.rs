@@ -80,7 +80,7 @@ impl Drawing<'_> {
                 Some(entry) => self.record(scene, entry, entry.index <= wal.synced, rect),
                 None => {
                     let id = self.id(Inner::Records { from: from as Index });
-                    let dots = theme.fit([Text::literal("…").tone(Tone::Muted)], rect.width());
+                    let dots = theme.fit([Text::ellipsis()], rect.width());
                     let class = if from as Index > wal.synced { "unsaved" } else { "" };
                     let fold = theme.tile(id, &[dots], Style::Clear, rect).classes(class);
                     scene.add(fold.takes(Axis::Index, from..=piece.to, Exit::Folded));

@@ -3,12 +3,9 @@
 
 use crate::{
     read::entry::short_names::ShortNames,
-    scene::{
-        Anchor, Element, ElementKind, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Text,
-        Theme,
-    },
+    scene::{Anchor, Element, Em, Hue, Id, Layer, Point, Rect, Scene, Shape, Style, Text, Theme},
     text::Words,
-    widgets::{ClientFigure, FreeSpace, Painter},
+    widgets::{ClientFigure, FreeSpace, Painter, detail_id},
 };
 use engine::sim::ClientId;
 
@@ -52,7 +49,7 @@ pub struct Chart {
 
 /// Returns the identity of the `nth` element with this name.
 pub fn id(layer: Layer, name: &str, nth: usize) -> Id {
-    ElementKind::Detail { layer, name: name.into(), nth }.shared()
+    detail_id(layer, name, nth).shared()
 }
 
 impl Chart {

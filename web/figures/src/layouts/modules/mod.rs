@@ -8,10 +8,10 @@ use crate::{
     layouts::LayoutHints,
     read::{Capacity, Rows, Source, disks::Disks},
     scene::{
-        Anchor, CubicBezier, Element, ElementKind, Flight, Hue, Id, Layer, MotionPath, Rect, Scene,
-        Shape, Style, Text, Theme, Tone,
+        Anchor, CubicBezier, Element, Flight, Hue, Id, Layer, MotionPath, Rect, Scene, Shape,
+        Style, Text, Theme, Tone,
     },
-    widgets::{Member, Painter},
+    widgets::{Member, Painter, detail_id},
 };
 use crate::{
     read::modules::{APPLIERS, Channel, Leg, Module, Modules, Verdict},
@@ -126,7 +126,7 @@ struct Drawing<'a> {
 
 impl Drawing<'_> {
     fn id(&self, layer: Layer, name: &str, nth: usize) -> Id {
-        ElementKind::Detail { layer, name: name.into(), nth }.of(self.member)
+        detail_id(layer, name, nth).of(self.member)
     }
 
     fn use_of(&self, is_used: impl Fn(&Leg) -> bool) -> Use {

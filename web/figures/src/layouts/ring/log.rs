@@ -237,7 +237,7 @@ impl Drawing<'_> {
         let is_whole = log.cells.iter().all(|it| it.safety != Safety::Cut);
         let last = last.filter(|_| is_whole && !self.rows.omitted.indexes);
         let range = last.map(|it| Text::literal(format!("1–{it}")).tone(Tone::Muted));
-        let text = self.theme.fit(range.into_iter().chain([ellipsis()]), frame.width());
+        let text = self.theme.fit(range.into_iter().chain([Text::ellipsis()]), frame.width());
         let id = ElementKind::Blank(Axis::Index).of(seat.member);
         scene.add(self.theme.label(id, &text, frame, Anchor::Middle));
     }
@@ -330,8 +330,4 @@ impl Drawing<'_> {
             dropped.draw(&self.painter, scene, frame);
         }
     }
-}
-
-fn ellipsis() -> Text {
-    Text::literal("…").tone(Tone::Muted)
 }

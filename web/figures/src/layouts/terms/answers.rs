@@ -1,6 +1,6 @@
 //! What each member has answered and why: beside its log, and as a table.
 
-use super::{Drawing, RowFrames, detail};
+use super::{Drawing, RowFrames};
 use crate::{
     read::{
         Row, Rows,
@@ -11,7 +11,7 @@ use crate::{
         Tone,
     },
     text::Words,
-    widgets::{TallyBox, member::label},
+    widgets::{TallyBox, detail_id, member::label},
 };
 use account::steps::rounds::{Decision, ProbeResult};
 
@@ -159,7 +159,7 @@ impl Drawing<'_> {
 
         let Answer { verdict, reason, effect, tone } =
             Answer::new(self.painter.words, self.rows, self.exchange, row);
-        let id = |name| detail(Layer::Elements, name, 0).of(frames.member);
+        let id = |name| detail_id(Layer::Elements, name, 0).of(frames.member);
         if let Some(verdict) = verdict {
             let text = Text::words(verdict).bold().tone(tone);
             let width = (theme.width(&text) + theme.margin).max(theme.px(VERDICT_WIDTH));
@@ -210,7 +210,7 @@ impl Drawing<'_> {
         if gap.width() > self.theme.button_height {
             let [from, to] = [gap.left + self.theme.padding, gap.right - self.theme.padding]
                 .map(|x| Point { x, y: gap.center_y() });
-            let id = detail(Layer::Lines, "dots", 0).of(frames.member);
+            let id = detail_id(Layer::Lines, "dots", 0).of(frames.member);
             scene.add(
                 Element::curve(id, CubicBezier::straight(from, to), Style::Hollow).beat(Beat::Vote),
             );

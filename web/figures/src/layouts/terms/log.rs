@@ -1,13 +1,13 @@
 //! One log as a line of terms, and the marks of the leader's probes above it.
 
-use super::{Drawing, RowFrames, detail};
+use super::{Drawing, RowFrames};
 use crate::{
     read::Row,
     scene::{
         Anchor, Beat, CubicBezier, Element, Hue, Layer, Origin, Point, Rect, Scene, Shape, Style,
         Text,
     },
-    widgets::{DroppedEntries, Faces, Log},
+    widgets::{DroppedEntries, Faces, Log, detail_id},
 };
 use account::steps::rounds::ProbeResult;
 
@@ -51,7 +51,7 @@ impl Drawing<'_> {
             ProbeResult::Snapshot => None,
         });
         let coming = repair.coming.map(|index| (index, "?", Style::Outlined, Hue::Ink));
-        let id = |layer, name, nth| detail(layer, name, nth).of(frames.member);
+        let id = |layer, name, nth| detail_id(layer, name, nth).of(frames.member);
 
         let mut earlier: Option<Element> = None;
         for (nth, (index, sign, style, hue)) in answered.chain(coming).enumerate() {

@@ -21,7 +21,7 @@ use crate::{
         Tone,
     },
     text::Words,
-    widgets::{Member, Numbers, Painter},
+    widgets::{Member, Numbers, Painter, detail_id},
 };
 use account::cluster::frame::Role;
 pub use answers::{table, title};
@@ -66,7 +66,7 @@ fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Columns) 
     .draw(&painter, &mut scene, drawing.layout.axis);
     for (row, frames) in rows.rows.iter().zip(&drawing.layout.rows) {
         if exchange.subject == Some(frames.member) {
-            let id = detail(Layer::Ground, "subject", 0).shared();
+            let id = detail_id(Layer::Ground, "subject", 0).shared();
             scene.add(Element::new(
                 id,
                 frames.whole.expand(-theme.stroke),
@@ -81,10 +81,6 @@ fn scene(painter: Painter, rows: &Rows, exchange: &Exchange, columns: &Columns) 
     }
     drawing.messages(&mut scene);
     scene
-}
-
-fn detail(layer: Layer, name: &str, nth: usize) -> ElementKind {
-    ElementKind::Detail { layer, name: name.into(), nth }
 }
 
 impl Drawing<'_> {
@@ -130,7 +126,7 @@ impl Drawing<'_> {
                     self.exchange.round.as_ref().map(|it| Text::note(text.for_term(it.term)));
                 let wordings = vec![question.clone() + term.unwrap_or_default(), question];
                 label(
-                    detail(Layer::Elements, "question", 0),
+                    detail_id(Layer::Elements, "question", 0),
                     wordings,
                     self.layout.titles.with_x_of(answers),
                 );

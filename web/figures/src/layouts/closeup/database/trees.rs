@@ -330,7 +330,7 @@ impl Trees<'_> {
 
 /// Returns a leaf's pets, or else the revisions that it has.
 fn contents(out: &CloseUpBuilder, leaf: &Leaf, frame: Rect) -> Text {
-    let dots = Text::literal("…").tone(Tone::Muted);
+    let dots = Text::ellipsis();
     let sign = |row: &Option<(i64, _)>| {
         let word = row.as_ref().map(|(_, label)| out.painter.label_word(label, frame.width()));
         word.filter(Text::is_pictorial)

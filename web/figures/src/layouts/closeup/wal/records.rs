@@ -168,12 +168,7 @@ fn record(
     let (text, kind, name) =
         (&out.words.closeup, record.kind(), format!("record {seq}/{}", column.from));
     if column.is_fold() {
-        return out.tile(
-            format!("fold at {name}"),
-            &[Text::literal("…").tone(Tone::Muted)],
-            Style::Clear,
-            cell,
-        );
+        return out.tile(format!("fold at {name}"), &[Text::ellipsis()], Style::Clear, cell);
     }
     let wordings = [text.record_kind(kind), text.record_kind_short(kind)].map(Text::words);
     let title = out.theme.fit(wordings, cell.width() - out.theme.gap);

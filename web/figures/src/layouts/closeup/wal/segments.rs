@@ -323,7 +323,7 @@ fn entry(out: &mut CloseUpBuilder, rows: &Rows, file: &WalFile, column: &Column,
         }
         None => {
             let id = Inner::Records { from: column.from as Index }.of(member);
-            theme.tile(id, &[Text::literal("…").tone(Tone::Muted)], Style::Clear, frame)
+            theme.tile(id, &[Text::ellipsis()], Style::Clear, frame)
         }
     });
 }

@@ -1,6 +1,7 @@
 //! Ties an entry to the revision that it has made, and finds the watchers and leases that can be pointed at.
 
 use super::pointed::Subject;
+use crate::read::inside::leases::Lease;
 use account::survey::{revision_of, servers};
 use engine::{
     base::{Index, Term},
@@ -53,6 +54,5 @@ pub fn write(world: &World, subject: Subject) -> Option<u64> {
 /// Returns the seconds that a lease has left. Only the leader knows them.
 pub fn seconds_left(timeline: &Timeline, lease: LeaseId) -> Option<i64> {
     let machine = timeline.world().machine(timeline.world().leader()?)?;
-    let expiry = machine.server.as_ref()?.lessor().lookup(lease)?.expiry?;
-    Some(expiry.since(machine.clock(timeline.now())).us().div_ceil(1_000_000) as i64)
+    Lease::new(machine, lease, timeline.now())?.seconds_left()
 }

@@ -10,7 +10,7 @@ use engine::{
     etcd::{
         backend::{Backend, Bucket, schema},
         bolt::{Db, ItemContent, PageItem, PageKind, PageView, metas},
-        mvcc::{KeyValue, Revision},
+        mvcc::{KeyValue, Revision, store},
         server::EtcdServer,
         snap,
     },
@@ -301,9 +301,10 @@ fn row(bucket: &[u8], key: &[u8], value: Option<&[u8]>) -> Row {
         () if is(Bucket::Lease) => number(key).map(|id| format!("{id:x}")),
         () => None,
     };
+    let stored = if is(Bucket::Key) { value.and_then(|value| key_row(key, value)) } else { None };
     let summary = value.map(|value| {
         let known = match () {
-            () if is(Bucket::Key) => key_value(key, value),
+            () if is(Bucket::Key) => stored.as_ref().map(key_value),
             () if is(Bucket::Lease) => ttl(value),
             () if is(Bucket::Meta) || is(Bucket::Auth) => number(value)
                 .map(|number| number.to_string())
@@ -313,25 +314,23 @@ fn row(bucket: &[u8], key: &[u8], value: Option<&[u8]>) -> Row {
         known.unwrap_or_else(|| plain(value))
     });
     let name = name.unwrap_or_else(|| plain(key));
-    let label = if is(Bucket::Key) { value.and_then(|value| label_of(key, value)) } else { None };
+    let label = stored.as_ref().map(Label::of_row);
     Row { bucket: plain(bucket), name, value: summary, label, page: None }
 }
 
-fn label_of(key: &[u8], value: &[u8]) -> Option<Label> {
-    let (_, is_tombstone) = Revision::of_row_key(key)?;
-    let kv = KeyValue::decode(value).ok()?;
-    Some(Label::of_put(&kv.key, (!is_tombstone).then_some(&kv.value)))
+/// Decodes a row of the bucket `key`.
+pub(super) fn key_row(key: &[u8], value: &[u8]) -> Option<store::Row> {
+    let (revision, tombstone) = Revision::of_row_key(key)?;
+    Some(store::Row { revision, tombstone, kv: KeyValue::decode(value).ok()? })
 }
 
-fn key_value(key: &[u8], value: &[u8]) -> Option<String> {
-    let (_, is_tombstone) = Revision::of_row_key(key)?;
-    let kv = KeyValue::decode(value).ok()?;
-    let name = entry::text(&kv.key, TEXT);
-    Some(if is_tombstone {
+fn key_value(row: &store::Row) -> String {
+    let name = entry::text(&row.kv.key, TEXT);
+    if row.tombstone {
         format!("✕ {name}")
     } else {
-        format!("{name} = {}", entry::text(&kv.value, TEXT))
-    })
+        format!("{name} = {}", entry::text(&row.kv.value, TEXT))
+    }
 }
 
 fn ttl(value: &[u8]) -> Option<String> {

@@ -1,14 +1,13 @@
 //! The two trees of a commit, as they are in the database's file: the one that it copies, and the
 //! copy. Of each, only the rows of the bucket `key` are read, from their root to their last leaves.
 
-use super::pages::{Database, Meta, MetaState};
+use super::pages::{Database, Meta, MetaState, key_row};
 use crate::read::entry::label::Label;
 use engine::{
     base::{Bytes, Index},
     etcd::{
         backend::Bucket,
         bolt::{ItemContent, PageItem, PageKind, items_in_file},
-        mvcc::{KeyValue, Revision},
         snap,
     },
     sim::Machine,
@@ -168,9 +167,7 @@ impl Leaf {
             if (NAMED_ROWS..rows.len().saturating_sub(NAMED_ROWS)).contains(&at) {
                 return None;
             }
-            let ((revision, is_tombstone), kv) =
-                (Revision::of_row_key(key)?, KeyValue::decode(value).ok()?);
-            Some((revision.main, Label::of_put(&kv.key, (!is_tombstone).then_some(&kv.value))))
+            key_row(key, value).map(|row| (row.revision.main, Label::of_row(&row)))
         };
         let mut rows = Vec::from_iter(rows.iter().enumerate().map(row));
         rows.dedup_by(|row, before| row.is_none() && before.is_none());

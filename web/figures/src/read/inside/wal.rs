@@ -14,7 +14,7 @@ use crate::read::{
 };
 use engine::{
     base::Index,
-    etcd::{raft, server::EtcdServer, snap, wal},
+    etcd::{raft, server::EtcdServer, snap},
     lab::insight::{member_log::MemberLog, story::Kind},
     sim::Machine,
 };
@@ -118,11 +118,8 @@ fn segments(machine: &Machine) -> Vec<Segment> {
             .map(|it| Segment { seq: it.seq, index: it.index, bytes: bytes(&it.path) })
             .collect();
     }
-    let segments = machine.disk.paths(wal::DIR).filter_map(|path| {
-        let (seq, index) = wal::segment::parse_name(&path[wal::DIR.len()..])?;
-        Some(Segment { seq, index, bytes: machine.disk.written(path) })
-    });
-    segments.collect()
+    let files = SegmentView::all(machine).into_iter();
+    files.map(|it| Segment { seq: it.seq, index: it.index, bytes: it.written }).collect()
 }
 
 /// Returns the index of the newest snapshot on a disk.

@@ -37,7 +37,7 @@ use crate::{
 };
 use account::{
     cluster::{
-        frame::{MemberView, PacketView},
+        frame::{MemberView, PacketView, Role},
         tally::{Tally, Topic},
     },
     request::{Progress, Request, Wait},
@@ -278,6 +278,18 @@ impl Rows {
     /// Returns false for a single machine in a lesson that hasn't come to elections.
     pub fn has_roles(&self) -> bool {
         !self.omitted.terms || self.rows.len() > 1
+    }
+
+    /// Returns true if a member's term has to be written. Each term is, once on each side, at its leader if it has one.
+    /// Otherwise it's written at the first such member of `side`.
+    pub fn names_term<'a>(
+        &self,
+        view: &MemberView,
+        side: impl Iterator<Item = &'a MemberView>,
+    ) -> bool {
+        let peers = side.filter(|it| it.term == view.term && it.role != Role::Crashed);
+        self.names_each_term
+            || peers.min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id)
     }
 
     /// Returns true if an entry is in a narrow fold, so that its messages are no news either.

@@ -68,15 +68,11 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns true if a member's term has to be written. Each term is, once on each side, at its leader if it has one.
+    /// Returns true if a member's term has to be written at its seat.
     pub(super) fn names_term(&self, view: &MemberView, seat: &Seat) -> bool {
         let side =
             self.layout.sheets[seat.sheet].members.iter().filter_map(|id| self.rows.row(*id));
-        let peers = side
-            .map(|row| &row.member)
-            .filter(|it| it.term == view.term && it.role != Role::Crashed);
-        self.rows.names_each_term
-            || peers.min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id)
+        self.rows.names_term(view, side.map(|row| &row.member))
     }
 
     /// Writes at each card what sets its member apart. A follower needs no word.

@@ -317,14 +317,11 @@ impl Drawing<'_> {
                 .filter(|(_, it)| it.sheet == frames.sheet)
                 .map(|(row, _)| &row.member)
         };
-        let peers = side().filter(|it| it.term == view.term && it.role != Role::Crashed);
-        let names_term =
-            peers.min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id);
 
         let mut all = Vec::new();
         if view.role != Role::Crashed
             && !(rows.omitted.terms || rows.omitted.details)
-            && (rows.names_each_term || names_term)
+            && rows.names_term(view, side())
         {
             all.push((ElementKind::Term.of(view.id), Text::note(words.stage.term(view.term))));
         }

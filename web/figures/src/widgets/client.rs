@@ -9,8 +9,8 @@ use super::{
 use crate::{
     read::{Rows, clients::Client, entry::label::Label},
     scene::{
-        Anchor, Beat, Element, ElementKind, Em, Glyph, Hue, Id, Inner, Point, Rect, Ring, Scene,
-        Shape, Style, Text, Theme, Tone,
+        Anchor, Beat, Element, ElementKind, Em, Glyph, Hue, Id, Inner, Point, Polyline, Rect, Ring,
+        Scene, Shape, Style, Text, Theme, Tone,
     },
 };
 use account::{
@@ -48,6 +48,16 @@ impl ClientFigure {
             ClientFigure { id: TERMINAL, .. } => Hue::You,
             ClientFigure { .. } => Hue::Ink,
         }
+    }
+
+    /// Returns the wire to its member, with corners of this radius.
+    pub fn wire(self, way: &Polyline, radius: i32) -> Element {
+        let kind = if self.id == TERMINAL {
+            ElementKind::Thread
+        } else {
+            ElementKind::Ring(Ring::ClientWire(self.id))
+        };
+        Element::path(kind.shared(), way.rounded_path(radius.into()), Style::Faint).hue(self.hue())
     }
 
     pub fn name(self, painter: &Painter, width: i32) -> Text {

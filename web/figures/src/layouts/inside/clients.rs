@@ -2,7 +2,7 @@
 
 use crate::{
     read::{Rows, Source, clients::Client, intent},
-    scene::{Element, ElementKind, Em, Point, PointF, Polyline, Rect, Ring, Scene, Style, Theme},
+    scene::{Em, Point, PointF, Polyline, Rect, Scene, Theme},
     widgets::{
         Bubble, ClientFigure, ClientFrames, Message, Painter,
         message::{Course, Lane, Route},
@@ -100,15 +100,7 @@ impl Clients<'_> {
             vec![from, Point { x, ..from }, Point { x, y: self.circle.bottom }]
         };
         let wire = Polyline(corners.into_iter().map(PointF::from).collect());
-        let kind = if client.id == TERMINAL {
-            ElementKind::Thread
-        } else {
-            ElementKind::Ring(Ring::ClientWire(client.id))
-        };
-        let path = wire.rounded_path(theme.margin.into());
-        scene.add(
-            Element::path(kind.shared(), path, Style::Faint).hue(ClientFigure::of(client).hue()),
-        );
+        scene.add(ClientFigure::of(client).wire(&wire, theme.margin));
 
         let (world, lane) = (self.source.timeline.world(), Lane::default());
         let ends = [Peer::Client(client.id), Peer::Member(self.member)];

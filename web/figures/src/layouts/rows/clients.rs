@@ -3,7 +3,7 @@
 use super::Drawing;
 use crate::{
     read::clients::Client,
-    scene::{Element, ElementKind, Em, Point, PointF, Polyline, Rect, Ring, Scene, Style},
+    scene::{Em, Point, PointF, Polyline, Rect, Scene},
     widgets::{Bubble, ClientFigure, ClientFrames},
 };
 use account::request::Request;
@@ -29,13 +29,7 @@ impl Drawing<'_> {
 
         let draw = |(client, corners): (ClientFigure, Vec<Point>)| {
             let wire = Polyline(corners.into_iter().map(PointF::from).collect());
-            let kind = if client.id == TERMINAL {
-                ElementKind::Thread
-            } else {
-                ElementKind::Ring(Ring::ClientWire(client.id))
-            };
-            let path = wire.rounded_path(self.theme.button_height.into());
-            scene.add(Element::path(kind.shared(), path, Style::Faint).hue(client.hue()));
+            scene.add(client.wire(&wire, self.theme.button_height));
             (client.id, wire)
         };
         wires.into_iter().map(draw).collect()

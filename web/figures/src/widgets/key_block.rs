@@ -2,11 +2,8 @@
 
 use super::{KeyLine, Marks, Painter, Wall};
 use crate::{
-    read::{
-        entry::label::{self, Label},
-        store::{History, Keys},
-    },
-    scene::{Anchor, Element, ElementKind, Em, Origin, Rect, Scale, Scene, Text},
+    read::store::{History, Keys},
+    scene::{Anchor, Em, Origin, Rect, Scale, Scene, Text},
 };
 use engine::base::{Bytes, MachineId};
 
@@ -55,10 +52,8 @@ impl KeyBlock<'_> {
         for (position, history) in self.histories.iter().copied().enumerate() {
             let (key, band) = (&history.key, self.band(painter, position, frame));
             let place = Rect { right: scale.left - theme.gap, ..band };
-            let id = ElementKind::Key(key.clone()).of(member);
-            let title = theme.label(id, &name(painter, history, place.width()), place, Anchor::End);
-            let title = title.aliases(Label::of_put(key, None).aliases());
-            scene.add(Element { hint: label::key(key), ..title });
+            let name = name(painter, history, place.width());
+            scene.add(painter.key_name(Some(member), key, &name, place, Anchor::End));
 
             let lit = self.lit.iter().filter(|(lit, _)| lit == key).map(|(_, revision)| *revision);
             let (end_x, origin) = (self.end_x(painter), self.origin.clone());

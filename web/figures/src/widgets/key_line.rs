@@ -24,6 +24,22 @@ const MAX_VALUE_WIDTH: Em = Em(7.0);
 /// In a fold with a delete, the generation that has ended gets this part of the column.
 const ENDED_PERCENT: i32 = 70;
 
+impl Painter<'_> {
+    /// Returns the name in front of a key's line. Its hint is the whole key.
+    pub fn key_name(
+        &self,
+        member: Option<MachineId>,
+        key: &Bytes,
+        name: &Text,
+        frame: Rect,
+        anchor: Anchor,
+    ) -> Element {
+        let id = Id { member, kind: ElementKind::Key(key.clone()) };
+        let name = self.theme.label(id, name, frame, anchor);
+        Element { hint: label::key(key), ..name.aliases(Label::of_put(key, None).aliases()) }
+    }
+}
+
 pub struct KeyLine<'a> {
     pub member: MachineId,
     pub history: &'a History,

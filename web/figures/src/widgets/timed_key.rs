@@ -5,10 +5,7 @@ use super::{
     key_line::{tombstone, value_mark},
 };
 use crate::{
-    read::{
-        entry::label::{self, Label},
-        store::timed::TimedKey,
-    },
+    read::{entry::label, store::timed::TimedKey},
     scene::{Anchor, Element, ElementKind, Em, Layer, Rect, Scene, Shape, Style, Text},
 };
 use engine::base::Time;
@@ -33,11 +30,7 @@ impl KeyOverTime<'_> {
         let band = Rect { left: self.axis.left - half, ..line };
         let place = Rect { right: band.left - theme.gap, ..line };
         let name = theme.fit(painter.key_wordings(key).map(Text::bold), place.width());
-        let name = theme.label(ElementKind::Key(key.clone()).shared(), &name, place, Anchor::End);
-        scene.add(Element {
-            hint: label::key(key),
-            ..name.aliases(Label::of_put(key, None).aliases())
-        });
+        scene.add(painter.key_name(None, key, &name, place, Anchor::End));
 
         // a later change hides an earlier one that is too near
         let mut marks: Vec<(i64, Element)> = Vec::new();

@@ -152,16 +152,7 @@ impl Drawing<'_> {
             if names_keys(&self.sizes, rows) {
                 let frame = Rect { right: scale.left - theme.padding, ..band };
                 let name = theme.fit(painter.key_wordings(key).map(Text::bold), frame.width());
-                let name = theme.label(
-                    ElementKind::Key(key.clone()).of(member),
-                    &name,
-                    frame,
-                    Anchor::End,
-                );
-                scene.add(Element {
-                    hint: label::key(key),
-                    ..name.aliases(Label::of_put(key, None).aliases())
-                });
+                scene.add(painter.key_name(Some(member), key, &name, frame, Anchor::End));
             }
 
             let mut rest = scale.span(band);

@@ -13,12 +13,9 @@ mod others;
 
 use super::{FreeSpace, KeyLine, LeaseGauge, Marks, Numbers, Painter, Wall};
 use crate::{
-    read::{
-        entry::label::{self, Label},
-        store::{
-            Change, History, Keys,
-            view::{COUNTED_KEYS, Medium, StoreView},
-        },
+    read::store::{
+        Change, History, Keys,
+        view::{COUNTED_KEYS, Medium, StoreView},
     },
     scene::{
         Anchor, Axis, Element, ElementKind, Em, Id, Origin, Point, Rect, Scale, Scene, Shape,
@@ -358,12 +355,7 @@ impl<'a> Store<'a, '_> {
         let line = frames.line(position);
         let frame = Rect { right: frames.scale.left - theme.gap, ..line };
         let name = theme.fit(self.key_names(painter, position, history), frame.width());
-        let name =
-            theme.label(ElementKind::Key(key.clone()).of(member), &name, frame, Anchor::Start);
-        scene.add(Element {
-            hint: label::key(key),
-            ..name.aliases(Label::of_put(key, None).aliases())
-        });
+        scene.add(painter.key_name(Some(member), key, &name, frame, Anchor::Start));
         self.key_line(frames, history).draw(
             painter,
             scene,

@@ -19,7 +19,7 @@ use crate::{
     read::{entry::label::Purpose, reply::Reply},
     scene::{
         Control, Element, ElementKind, Font, HandleId, Hue, Id, Point, Rect, Scene, Shape, Style,
-        Tone,
+        Text, Theme, Tone,
     },
     text::{Words, measure::head},
 };
@@ -215,10 +215,16 @@ pub fn sign(id: Id, at: Point, size: i32, path: &'static str) -> Element {
         .hue(Hue::Grey)
 }
 
-/// Returns a grey button with a text.
-pub fn pill(id: Id, at: Point, text: &str) -> Element {
-    let rect = Rect::around(at.x, at.y, Font::Word.width(text) + 12, 24);
-    Element::new(id, rect, Shape::Round, Style::Plain).caption(0, text, Font::Word, Tone::Ink)
+impl Theme {
+    /// Returns the width that a button with these words needs.
+    pub fn button_width(&self, words: &str) -> i32 {
+        self.width(&Text::words(words).bold()) + 2 * self.padding
+    }
+
+    /// Returns a grey button with words.
+    pub fn button(&self, id: Id, words: &str, frame: Rect) -> Element {
+        self.tile(id, &[Text::words(words).bold()], Style::Plain, frame)
+    }
 }
 
 /// The side of the square in which the plug can be put back.

@@ -5,7 +5,7 @@ use crate::{
     gesture::{Gesture, Handle, Target},
     handles::{HandleBuilder, Socket},
     options::HandleVisibility,
-    scene::{Control, ElementKind, Em, HandleId, Rect, Ring, Scene, Style, Text},
+    scene::{Control, ElementKind, Em, HandleId, Rect, Ring, Scene},
     widgets::store::StoreFrames,
 };
 use engine::base::stable_sort::Order;
@@ -99,12 +99,7 @@ impl Drawing<'_> {
             else {
                 continue;
             };
-            let button = self.theme.tile(
-                HandleId::Seam(position).shared(),
-                &[Text::words(name).bold()],
-                Style::Plain,
-                rect,
-            );
+            let button = self.theme.button(HandleId::Seam(position).shared(), name, rect);
             handles.button(scene, button, name, Gesture::Run(commands));
         }
     }

@@ -6,9 +6,7 @@ use super::{
     space::Room,
 };
 use crate::{
-    scene::{
-        Anchor, Element, ElementKind, Hue, Point, Rect, Ring, Scene, Shape, Style, Text, Tone,
-    },
+    scene::{Anchor, Element, ElementKind, Hue, Point, Rect, Ring, Scene, Shape, Style, Tone},
     widgets::tear,
 };
 
@@ -89,8 +87,7 @@ impl Drawing<'_> {
     /// Returns each sheet of the left half, with the place in the tear for the button that reconnects it.
     pub(super) fn seams(&self) -> impl Iterator<Item = (&SheetFrame, Rect)> {
         let theme = &self.theme;
-        let width =
-            theme.width(&Text::words(self.painter.words.stage.mend).bold()) + 2 * theme.padding;
+        let width = theme.button_width(self.painter.words.stage.mend);
         let height = theme.button_height + theme.gap;
 
         let on_the_left = self.layout.sheets.iter().filter(|sheet| sheet.half == Outward::Left);

@@ -3,9 +3,9 @@
 use super::Drawing;
 use crate::{
     gesture::{Gesture, Target, Verb},
-    handles::{HandleBuilder, SCISSORS, Socket, pill, sign},
+    handles::{HandleBuilder, SCISSORS, Socket, sign},
     options::HandleVisibility,
-    scene::{Anchor, HandleId, Point, Rect, Scene, Style, Text},
+    scene::{Anchor, HandleId, Point, Rect, Scene},
 };
 
 impl Drawing<'_> {
@@ -55,8 +55,7 @@ impl Drawing<'_> {
                 [above, below].map(|row| self.rows.network.sheets[row.sheet].members[0]);
             let Some(commands) = sides.join(one, other) else { return };
             let frame = self.reconnect_frame(tear);
-            let button =
-                self.theme.tile(id, &[Text::words(words.stage.mend).bold()], Style::Plain, frame);
+            let button = self.theme.button(id, words.stage.mend, frame);
             handles.button(scene, button, words.stage.mend, Gesture::Run(commands));
             return;
         }
@@ -81,24 +80,17 @@ impl Drawing<'_> {
     /// Returns the place of the button that closes a tear.
     fn reconnect_frame(&self, tear: Rect) -> Rect {
         let theme = &self.theme;
-        let width =
-            theme.width(&Text::words(self.painter.words.stage.mend).bold()) + 2 * theme.padding;
+        let width = theme.button_width(self.painter.words.stage.mend);
         tear.shrink_x(theme.stroke).align(width, theme.button_height, Anchor::End)
     }
 
     fn store_handles(&self, scene: &mut Scene, handles: &mut HandleBuilder) {
         if self.rows.revisions.is_empty() && !self.hints.has_clients {
-            let name = self.painter.words.handles.add_key;
-            let button = pill(
-                HandleId::Offer(Verb::Put).shared(),
-                self.layout
-                    .rows
-                    .first()
-                    .map_or(self.sizes.axes, |row| row.card)
-                    .with_x_of(self.sizes.store)
-                    .center(),
-                name,
-            );
+            let (theme, name) = (&self.theme, self.painter.words.handles.add_key);
+            let card = self.layout.rows.first().map_or(self.sizes.axes, |row| row.card);
+            let Point { x, y } = card.with_x_of(self.sizes.store).center();
+            let frame = Rect::around(x, y, theme.button_width(name), theme.button_height);
+            let button = theme.button(HandleId::Offer(Verb::Put).shared(), name, frame);
             handles.button(scene, button, name, Gesture::Send(Verb::Put, None));
         }
 

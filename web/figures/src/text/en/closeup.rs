@@ -30,7 +30,6 @@ words! {
         asks_first_more: "This is a pre-vote, so no term changes. Only if a majority says yes does it ask for real votes.";
         asks(member: MachineId, term: Term): "{member} asks for votes in term {term}.";
         asks_more: "A member votes once in a term, and only for a log that’s at least as new as its own.";
-        progress: "Progress";
         sending(ProgressState): { Probe => "Probe", Replicate => "Replicate", Snapshot => "Snapshot" };
         votes: "Votes";
         pre_votes: "Pre-votes";
@@ -92,14 +91,12 @@ words! {
         wal_more: "What the last fsync has passed survives a power cut.";
         segment_size(size: &str): "each is {size} here, and 64 MB in etcd";
         reserved(size: &str): "{size} reserved";
-        chain: "each checksum continues the last";
         zeros: "zeros, reserved";
         safe_on_disk: "safe on disk";
         not_synced: "not synced";
         not_synced_more: "not synced: a power cut may lose it";
         not_as_written: "These aren’t the bytes that were written.";
         fatal(member: MachineId, error: &str): "{member} can’t run: {error}";
-        replayed(member: MachineId, last: Index): "{member} has read them back, up to entry {last}";
         index_more: "The key index finds a key’s last change up to a revision. Only then does etcd read a value.";
         no_keys_hint: "All keys, sorted. There are none yet.";
         no_revisions: "For each key, the revisions at which it changed.";
@@ -108,10 +105,8 @@ words! {
         copies: "A commit copies the pages that change, so a crash leaves the old tree whole.";
         b_tree: "The tree";
         file: "The file";
-        bucket(name: &str): "bucket “{name}”";
         inline: "within that page";
         open_page: "Show the buckets and rows";
-        pages(n: usize): { 1 => "{n} page", _ => "{n} pages" };
         key_map: "single keys: a map";
         interval_tree: "ranges: an interval tree";
         left(left: &str): "{left} left";
@@ -154,7 +149,6 @@ words! {
         found_compacted: "that revision is compacted";
         found_skipped: "not evaluated";
         see_txn: "See what it compares";
-        changes(n: usize): { 1 => "{n} change", _ => "{n} changes" };
         flipped: "one bit flipped:";
         new_file: "a new file";
         given_back(size: &str): "{size} given back";

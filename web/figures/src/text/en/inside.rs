@@ -21,75 +21,39 @@ words! {
             Batch => "Batch",
             Database => "Database",
         };
-        /// For screen readers.
-        spoken(zone: &str, summary: &str, action: &str): "{zone}: {summary}. {action}";
-        purpose(MemberPart): {
-            Requests => "Your request waits here for its answer.",
-            Log => "Every write, in the order that the members agree on.",
-            Wal => "The log’s copy that survives a crash.",
-            Watchers => "Clients that hear of changes.",
-            Leases => "Timers that delete keys.",
-            Keys => "For each key, the revisions at which it changed.",
-            Batch => "Collects changes for the database.",
-            Database => "For each revision, its key and value.",
-        };
         memory: "memory";
         disk: "disk";
         memory_gone: "memory is gone";
         newest_changes: "Newest changes";
-        read_back: "read back from the WAL";
-        apply: "apply";
-        add: "+ add";
         segment(seq: u64): "segment {seq}";
-        covers(index: u64): "the snapshot covers entries up to {index}";
         snapshot_at(index: u64): "snapshot at {index}";
         trimmed_up_to(index: i64): "trimmed up to {index}";
-        unseen(client: u64): "c{client} is behind by these revisions";
         segments(first: i64, last: i64): "segments {first}–{last}";
         buffer_name: "buffer";
         group(Group): { Synced => "synced", Unsynced => "unsynced", Victim => "victim" };
-        ended: "ended";
-        next(revision: i64): "waits for {revision}";
-        none: "none";
-        gone: "gone";
         filled(percent: u64): "{percent}% full";
         due(index: u64): "snapshot due at entry {index}";
         wanted(index: u64): "needs {index}: cut at the leader";
         file_size(size: &str): "the file stays {size}";
-        full: "full";
-        needed: "needed";
         rows(n: usize): { 1 => "{n} row", _ => "{n} rows" };
         row_name: "rows";
-        no_rows: "no new rows";
-        reading(client: u64): "c{client} reads again";
-        on_its_way: "sent, not yet received";
         waiting: "waiting";
         index: "Index";
-        log: "Raft log";
         term(term: u64): "term {term}";
-        applied: "applied";
         in_all(n: usize): "{n} in all";
         expired: "expired";
         seconds(left: i64): "{left} s";
         extended(ttl: i64, extra: i64): "{ttl} + {extra} s left";
         ttl(ttl: i64): "TTL {ttl} s";
         no_keys: "no keys";
-        on_disk: "on disk";
-        entries(span: &str): "entries {span}";
         released: "released";
-        locked: "locked: a restart needs it";
         deleted: "deleted";
         empty: "empty";
-        snapshot: "Snapshot";
-        up_to(index: u64): "up to entry {index}";
         /// The consistent index, in ever shorter wordings.
         saved_up_to(index: u64): "saved up to index {index}";
         up_to_index(index: u64): "up to index {index}";
         index_at_most(index: u64): "index ≤ {index}";
-        received: "received";
-        not_reading(client: u64): "c{client} isn’t reading";
         groups: ["synced", "unsynced", "victims"];
-        buffer(used: usize, all: usize): "buffer: {used} of {all}";
         more_keys(n: usize): { 1 => "{n} more key", _ => "{n} more keys" };
         batch: "Batch";
         compacted_at(revision: i64): "compacted at {revision}";

@@ -19,7 +19,6 @@ words! {
         wrong: "wrong";
         more_clients(count: usize): "+{count} more";
         quoted(belief: &str): "“{belief}”";
-        watching: "watching";
         sent(sent: u64, all: u64): "{sent} of {all} sent";
 
         /// On a wire.

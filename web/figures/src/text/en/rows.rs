@@ -39,14 +39,10 @@ words! {
         by_revision: "by revision";
         snapshot: "snapshot";
         begins: "begins";
-        in_memory: "in memory";
         committed_forgotten: "committed, but it forgot that in its crash";
         refused: "refused";
-        differ: "≠ differ";
         dropped: "dropped";
-        not_yet: "not yet";
         behind(entries: u64): { 1 => "{entries} entry behind", _ => "{entries} entries behind" };
-        is_cut: "the network is cut";
         old: "old";
         other_keys(n: usize): { 1 => "+{n} key", _ => "+{n} keys" };
         generation: "a generation: one life of a key";

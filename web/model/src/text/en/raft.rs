@@ -18,7 +18,6 @@ words! {
             "quorum {quorum} of {all}, agreed up to {index}";
         learners: "learners";
         learners_next: "learners next";
-        tally(granted: usize, quorum: usize): "{granted} granted, {quorum} needed.";
         transfer(to: Name, elapsed: u64, timeout: u64, matched: Index, last: Index):
             "Leadership is moving to {to}. {elapsed} of {timeout} ticks have passed, and the leader accepts no \
              proposals until it’s done. The log of {to} is at {matched} of {last}.";

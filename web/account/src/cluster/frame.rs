@@ -243,8 +243,6 @@ impl PacketView {
 /// A packet that was lost.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LostView {
-    /// The moment at which the packet was lost.
-    pub moment: MomentId,
     pub from: Peer,
     pub to: Peer,
     /// The packet reached its receiver, but no process accepted it there.

@@ -51,8 +51,6 @@ pub struct Tally {
 /// A linearizable read that waits at the leader.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct WaitingRead {
-    /// The read's context in hexadecimal. The member that asked recognizes the answer by it.
-    pub context: String,
     /// The member that asked for it.
     pub from: Name,
     /// The commit index when the read arrived, the number that its heartbeats carry, and which
@@ -83,8 +81,6 @@ pub struct PeerProgress {
     /// The last index of each append that was sent and isn't answered yet.
     pub inflight: Vec<Index>,
     pub inflight_max: u64,
-    /// The inflight window is full, by number or by bytes.
-    pub full: bool,
     /// Nothing more is sent until an answer arrives.
     pub paused: bool,
     /// The index of the snapshot that is being sent; 0 for none.
@@ -132,7 +128,6 @@ pub fn tally(raft: &Raft, names: &Names) -> Option<Tally> {
 pub fn reads(raft: &Raft, names: &Names) -> Vec<WaitingRead> {
     let queue = &raft.read_only;
     let read = |message: &raft::Message, round| WaitingRead {
-        context: message.entries.first().map(|entry| hex(&entry.data)).unwrap_or_default(),
         from: names.name(if message.from == 0 { raft.id } else { message.from }),
         round,
     };
@@ -167,7 +162,6 @@ pub fn peers(raft: &Raft, names: &Names) -> Vec<PeerProgress> {
         next: progress.next,
         inflight: progress.inflights.indexes().collect(),
         inflight_max: raft.tracker.max_inflight_msgs.into(),
-        full: progress.inflights.is_full(),
         paused: progress.is_paused(),
         snapshot: progress.pending_snapshot,
     });
@@ -208,8 +202,4 @@ fn named(names: &Names, ids: &Majority) -> Vec<Name> {
     let mut named: Vec<Name> = ids.ids().iter().map(|id| names.name(*id)).collect();
     named.order();
     named
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -310,7 +310,7 @@ fn lost(timeline: &Timeline) -> Vec<LostView> {
             && (why != Loss::Down || !is_up(to) || last_action < Some(moment_id))
         {
             let at_door = matches!(why, Loss::Down | Loss::OtherCluster);
-            views.push(LostView { moment: moment_id, from, to, at_door });
+            views.push(LostView { from, to, at_door });
         }
     }
     views

@@ -123,8 +123,6 @@ pub struct Row {
     pub is_in_other_cluster: bool,
     pub has_slow_disk: bool,
     pub has_wrong_clock: bool,
-    /// The clients of other requests that wait here.
-    pub waiting: Vec<ClientId>,
 }
 
 impl Row {
@@ -439,7 +437,6 @@ impl Row {
             is_in_other_cluster: request.is_some_and(|it| !world.is_same_history(it.member, id)),
             has_slow_disk: member.has_slow_disk(),
             has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
-            waiting: waiting(member, request),
         }
     }
 }
@@ -546,21 +543,6 @@ fn tally_at(
         (None, None) if is_leader && narration.has_elected(member) => won(false),
         (votes, own) => votes.or(own).or_else(|| contents.script?.tally(world)),
     }
-}
-
-/// Returns the clients whose writes and reads wait at a member.
-fn waiting(member: &Contents, followed: Option<&Request>) -> Vec<ClientId> {
-    let Some(server) = member.server() else { return Vec::new() };
-    let reads = server.reads();
-    let asking = reads.round().into_iter().flat_map(|round| &round.reads);
-    let reads = reads.queued().iter().chain(asking).chain(reads.confirmed().iter().map(|it| &it.1));
-    let writes = server.proposals().values().map(|write| write.waiter.reply_to);
-    let callers = writes.chain(reads.map(|read| read.waiter.reply_to)).filter_map(|to| {
-        let Peer::Client(client) = to.caller else { return None };
-        let is_followed = followed.is_some_and(|it| it.client == client && it.number == to.request);
-        (!is_followed).then_some(client)
-    });
-    callers.collect()
 }
 
 /// Returns true if so much is happening that no one could follow it.

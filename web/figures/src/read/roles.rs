@@ -2,11 +2,9 @@
 
 use super::{Rows, Source};
 use account::{cluster::frame::Role, decisions::member::roles_taken, survey::recent_acts};
-use engine::base::MachineId;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RoleChange {
-    pub member: MachineId,
     pub from: Role,
     pub to: Role,
 }
@@ -35,7 +33,7 @@ impl RoleChange {
             let (.., from) = roles.clone().find(|(_, other, _)| *other == member)?;
             let from = if from == Role::Crashed { Role::Follower } else { from };
             if from != to {
-                return Some(RoleChange { member, from, to });
+                return Some(RoleChange { from, to });
             }
         }
     }

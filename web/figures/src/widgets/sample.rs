@@ -163,12 +163,7 @@ impl Sample {
 
     /// Draws a lease of ten seconds. Only a leader knows how many are left.
     pub fn lease(&mut self, seconds_left: Option<u64>, line: Rect) {
-        let lease = Lease {
-            id: 1,
-            ttl: 10,
-            left: seconds_left.map(|it| Time::from_ms(1000 * it)),
-            keys: Vec::new(),
-        };
+        let lease = Lease { id: 1, ttl: 10, left: seconds_left.map(|it| Time::from_ms(1000 * it)) };
         let (painter, scene) = self.painter();
         LeaseGauge { member: MachineId::default(), lease: &lease, key: None, timekeeper: None }
             .draw(&painter, scene, line);

@@ -92,11 +92,6 @@ pub fn omitted(state: &State) -> Omitted {
     Omitted::new(&figure(state), first_term)
 }
 
-/// Returns the keys that the stage is about, if a lesson lists them.
-pub fn keys(state: &State) -> Option<&[String]> {
-    state.guide.director().filter(|_| !state.ui.is_chosen)?.figure().cast.keys.as_deref()
-}
-
 /// Returns the member whose inside is shown, with the story that plays there.
 pub fn opened(state: &State) -> Option<Opened<'_>> {
     if !matches!(state.ui.level, Level::Member | Level::Part(_)) {

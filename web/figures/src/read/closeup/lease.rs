@@ -107,12 +107,7 @@ impl ChosenLease {
             let stored =
                 with_store(timeline, machine, disks, |store| value_of(store, self.key.as_ref()?));
             let is_attached = stored.as_ref().is_some_and(|kv| kv.lease == self.id);
-            let saved = is_attached.then(|| Lease {
-                id: self.id,
-                ttl: self.ttl,
-                left: None,
-                keys: Vec::new(),
-            });
+            let saved = is_attached.then_some(Lease { id: self.id, ttl: self.ttl, left: None });
             let lease = if machine.server.is_some() {
                 Lease::new(machine, self.id, timeline.now())
             } else {

@@ -23,7 +23,6 @@ pub struct Database {
     pub pages: Vec<PageView>,
     /// The pages that the last commit wrote.
     pub copied: BTreeSet<u64>,
-    pub txid: u64,
     /// The size of the file, and how much of it is in use, in bytes.
     pub size: u64,
     pub in_use: u64,
@@ -149,7 +148,6 @@ impl Database {
             size,
             in_use,
             metas,
-            txid: db.txid(),
             state: match server {
                 Some(server) => CrashState::read(server),
                 None => CrashState::Down { consistent: schema::consistent_index(backend).0 },

@@ -1,12 +1,8 @@
 //! The opened member's leases.
 
 use super::Reader;
-use crate::read::{Contents, staging::Facet, store::KEYS};
-use engine::{
-    base::{Bytes, Time},
-    etcd::lease::LeaseId,
-    sim::Machine,
-};
+use crate::read::{Contents, staging::Facet};
+use engine::{base::Time, etcd::lease::LeaseId, sim::Machine};
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Leases {
@@ -21,8 +17,6 @@ pub struct Lease {
     pub ttl: i64,
     /// Only the leader knows it.
     pub left: Option<Time>,
-    /// Its first keys.
-    pub keys: Vec<Bytes>,
 }
 
 impl Lease {
@@ -33,12 +27,7 @@ impl Lease {
     pub fn new(machine: &Machine, id: LeaseId, now: Time) -> Option<Lease> {
         let lease = machine.server.as_ref()?.lessor().lookup(id)?;
         let clock = machine.clock(now);
-        Some(Lease {
-            id,
-            ttl: lease.ttl,
-            left: lease.expiry.map(|expiry| expiry.since(clock)),
-            keys: lease.keys.iter().take(KEYS).cloned().collect(),
-        })
+        Some(Lease { id, ttl: lease.ttl, left: lease.expiry.map(|expiry| expiry.since(clock)) })
     }
 
     /// Returns the seconds that have begun and aren't over.

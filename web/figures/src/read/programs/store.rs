@@ -14,7 +14,7 @@ use account::{
     survey::{has_one_history, is_removed, reaches_majority, runs, shown_member},
 };
 use engine::{
-    base::{Bytes, MachineId, Time, stable_sort::Order},
+    base::{Bytes, MachineId, stable_sort::Order},
     etcd::{
         etcdctl::{Task, example::Recipe},
         mvcc::{KeyIndex, KeyValue, Store},
@@ -65,7 +65,6 @@ pub struct QueuePlace {
 /// The end of the lease that has deleted a key.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LeaseEnd {
-    pub at: Time,
     /// Otherwise a client has revoked it.
     pub has_expired: bool,
 }
@@ -219,5 +218,5 @@ fn lease_end(timeline: &Timeline, steps: &Steps, store: &Store, key: &Bytes) -> 
 
     let expiry = StepKind::LeaseExpired { lease };
     let has_expired = steps.up_to(first.moment).iter().rev().any(|step| step.kind == expiry);
-    Some(LeaseEnd { at, has_expired })
+    Some(LeaseEnd { has_expired })
 }

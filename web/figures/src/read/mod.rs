@@ -279,7 +279,7 @@ impl Rows {
     }
 
     /// Returns true if a member's term has to be written. Each term is, once on each side, at its leader if it has one.
-    /// Otherwise it's written at the first such member of `side`.
+    /// A term without a leader goes to its first running member in `side`.
     pub fn names_term<'a>(
         &self,
         view: &MemberView,

@@ -37,7 +37,7 @@ use crate::{
 };
 use account::{
     cluster::{
-        frame::{MemberView, PacketView},
+        frame::{MemberView, PacketView, Role},
         tally::{Tally, Topic},
     },
     request::{Progress, Request, Wait},
@@ -123,8 +123,6 @@ pub struct Row {
     pub is_in_other_cluster: bool,
     pub has_slow_disk: bool,
     pub has_wrong_clock: bool,
-    /// The clients of other requests that wait here.
-    pub waiting: Vec<ClientId>,
 }
 
 impl Row {
@@ -280,6 +278,18 @@ impl Rows {
         !self.omitted.terms || self.rows.len() > 1
     }
 
+    /// Returns true if a member's term has to be written. Each term is, once on each side, at its leader if it has one.
+    /// A term without a leader goes to its first running member in `side`.
+    pub fn names_term<'a>(
+        &self,
+        view: &MemberView,
+        side: impl Iterator<Item = &'a MemberView>,
+    ) -> bool {
+        let peers = side.filter(|it| it.term == view.term && it.role != Role::Crashed);
+        self.names_each_term
+            || peers.min_by_key(|it| it.role != Role::Leader).is_some_and(|it| it.id == view.id)
+    }
+
     /// Returns true if an entry is in a narrow fold, so that its messages are no news either.
     pub fn is_internal(&self, index: Index) -> bool {
         let setup_end =
@@ -427,7 +437,6 @@ impl Row {
             is_in_other_cluster: request.is_some_and(|it| !world.is_same_history(it.member, id)),
             has_slow_disk: member.has_slow_disk(),
             has_wrong_clock: member.machine.is_some_and(|it| !it.keeps_time() && !it.is_paused()),
-            waiting: waiting(member, request),
         }
     }
 }
@@ -534,21 +543,6 @@ fn tally_at(
         (None, None) if is_leader && narration.has_elected(member) => won(false),
         (votes, own) => votes.or(own).or_else(|| contents.script?.tally(world)),
     }
-}
-
-/// Returns the clients whose writes and reads wait at a member.
-fn waiting(member: &Contents, followed: Option<&Request>) -> Vec<ClientId> {
-    let Some(server) = member.server() else { return Vec::new() };
-    let reads = server.reads();
-    let asking = reads.round().into_iter().flat_map(|round| &round.reads);
-    let reads = reads.queued().iter().chain(asking).chain(reads.confirmed().iter().map(|it| &it.1));
-    let writes = server.proposals().values().map(|write| write.waiter.reply_to);
-    let callers = writes.chain(reads.map(|read| read.waiter.reply_to)).filter_map(|to| {
-        let Peer::Client(client) = to.caller else { return None };
-        let is_followed = followed.is_some_and(|it| it.client == client && it.number == to.request);
-        (!is_followed).then_some(client)
-    });
-    callers.collect()
 }
 
 /// Returns true if so much is happening that no one could follow it.

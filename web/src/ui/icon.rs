@@ -82,6 +82,3 @@ pub fn logo() -> Html {
         </svg>
     }
 }
-
-/// A crown, 18 wide and 11 high, around the origin.
-pub const CROWN: &str = "M-9 4.5 L-9 -4 L-4.4 -0.6 L0 -6.5 L4.4 -0.6 L9 -4 L9 4.5 Z";

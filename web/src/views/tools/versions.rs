@@ -2,25 +2,30 @@
 
 use super::{PanelProps, Seen};
 use crate::{
+    browser::measure,
     ui::{
-        icon::CROWN,
         table::{plain, table},
         translatable,
     },
-    views::pictures::menus::actions::command_button,
+    views::pictures::{menus::actions::command_button, player::illustration},
 };
+use account::cluster::frame::{MemberView, Role};
 use engine::{
     base::Release,
     lab::{insight::upgrade::MemberRelease, script::Command},
     sim::{Action, Replacement},
 };
-use figures::{scene::term_class, text::names};
+use figures::{scene::Rect, text::names, widgets::sample::Sample};
 use model::{
     present::tools::versions::{Trouble, VersionsView},
     state::msg::Msg,
     text::Words,
 };
 use yew::prelude::*;
+
+/// A member's picture has room for its crown and its badge.
+const PICTURE_SIZE: (i32, i32) = (56, 66);
+const CIRCLE: Rect = Rect { left: 6, top: 20, right: 50, bottom: 64 };
 
 pub(super) fn answer(context: &Seen) -> String {
     let (text, world) = (&context.words.versions, context.timeline.world());
@@ -53,6 +58,7 @@ pub(super) fn VersionsPanel(props: &PanelProps<VersionsView>) -> Html {
 /// Draws the levels with the members on them, and the reason if a member doesn't start.
 pub fn ladder(words: Words, view: &VersionsView, on: &Callback<Msg>) -> Html {
     let text = &words.versions;
+    let is_mixed = !view.upgrade.members.is_sorted_by(|a, b| a.release == b.release);
     let levels = view.levels.iter().map(|level| {
         let cells = view.upgrade.members.iter().map(|member| {
             html! { <div class="rung">{ cell(words, view, member, level, on) }</div> }
@@ -65,7 +71,11 @@ pub fn ladder(words: Words, view: &VersionsView, on: &Callback<Msg>) -> Html {
                 if let Some(version) = floor {
                     <p class="cluster-version">
                         <b>{ text.cluster(&version.to_string()) }</b>{ " " }
-                        <span>{ if view.upgrade.is_downgrade { text.downgrading } else { text.lowest } }</span>
+                        if view.upgrade.is_downgrade {
+                            <span>{ text.downgrading }</span>
+                        } else if is_mixed {
+                            <span>{ text.lowest }</span>
+                        }
                     </p>
                 }
             </div>
@@ -73,7 +83,7 @@ pub fn ladder(words: Words, view: &VersionsView, on: &Callback<Msg>) -> Html {
     });
     html! {
         <div class="upgrade"><div>
-            <div class={classes!("ladder", term_class(view.term))}>{ for levels }</div>
+            <div class="ladder">{ for levels }</div>
             { for view.trouble.iter().map(|trouble| reason(words, view, trouble)) }
         </div></div>
     }
@@ -89,7 +99,7 @@ fn cell(
 ) -> Html {
     let (text, upgrade) = (&words.versions, &view.upgrade);
     if member.release == level {
-        return circle(words, member);
+        return holder(words, member, view.term);
     }
     let is_target = upgrade.target == Some(level);
     let is_way_back = level < member.release && !upgrade.is_downgrade && view.floor == Some(level);
@@ -111,25 +121,26 @@ fn cell(
     )
 }
 
-fn circle(words: Words, member: &MemberRelease) -> Html {
+fn holder(words: Words, member: &MemberRelease, term: u64) -> Html {
     let text = &words.versions;
-    let (class, state) = match (&member.refused, member.is_up) {
-        (Some(why), _) => ("refused", text.doesnt_start(&words.engine(&why.title()))),
-        (None, false) => ("down", text.down.into()),
-        (None, true) if !member.serves => ("down", text.being_replaced.into()),
-        (None, true) if member.is_leader => ("leader", text.leader.into()),
-        (None, true) => ("follower", String::new()),
+    let (role, state) = match (&member.refused, member.is_up) {
+        (Some(why), _) => (Role::Crashed, text.doesnt_start(&words.engine(&why.title()))),
+        (None, false) => (Role::Crashed, text.down.into()),
+        (None, true) if !member.serves => (Role::Follower, text.being_replaced.into()),
+        (None, true) if member.is_leader => (Role::Leader, text.leader.into()),
+        (None, true) => (Role::Follower, String::new()),
     };
+    let mut picture = Sample::new(words.pictures(), measure::theme(), PICTURE_SIZE);
+    picture.member(&MemberView { id: member.id, role, term, ..MemberView::default() }, CIRCLE);
+
     html! {
-        <div class={classes!("holder", class)} data-member={member.id.to_string()}>
+        <div class={classes!("holder", member.refused.is_some().then_some("refused"))} data-member={member.id.to_string()}>
             if !member.wrong_rows.is_empty() && member.refused.is_none() {
                 <small class="wrong-rows">{ text.wrong_rows(&names(words.pictures(), &member.wrong_rows)) }</small>
             }
             <span>{ state }</span>
-            <b translate="no">
-                if class == "leader" { <svg viewBox="-10 -8 20 14" aria-hidden="true"><path d={CROWN} /></svg> }
-                { member.id.to_string() }
-            </b>
+            <b class="unseen" translate="no">{ member.id.to_string() }</b>
+            { illustration(&picture.finish()) }
         </div>
     }
 }

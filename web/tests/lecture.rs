@@ -116,14 +116,15 @@ fn the_trees_of_the_database_have_no_revisions_or_transactions() {
 #[test]
 fn the_programs_say_how_they_differ_without_their_code() {
     for (slide, a, b) in [
+        (29, "registers once", "registers again"),
         (30, "registers once", "registers again"),
         (31, "reads all its keys", "watches again"),
         (32, "keeps leading", "stops leading"),
     ] {
-        // the question needs that, and the result's bars take its room
-        let [text, _] = first_and_last(slide);
-        assert!(text.find(a).zip(text.find(b)).is_some_and(|(a, b)| a < b), "{text}");
-        assert!(!["ctx", ":=", "…"].iter().any(|code| text.contains(code)), "{text}");
+        for text in first_and_last(slide) {
+            assert!(text.find(a).zip(text.find(b)).is_some_and(|(a, b)| a < b), "{slide}: {text}");
+            assert!(!["ctx", ":=", "…"].iter().any(|code| text.contains(code)), "{text}");
+        }
     }
 }
 

@@ -134,7 +134,7 @@ fn a_lease_runs_out_once_its_client_is_paused() {
     assert!(says(&alive, &EN.store.lease_named(4)) || says(&alive, &EN.store.lease_named(5)));
 
     let expired = end(&format!("{kept}; pause c4; run 7s"), "");
-    assert!(says(&expired, "paused"));
+    assert!(says(&expired, EN.stage.paused));
     assert!(words(&expired, is_change).ends_with("yak ×"));
 }
 

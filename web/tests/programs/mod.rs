@@ -119,7 +119,7 @@ fn flaws(scene: &Scene) -> Vec<String> {
 fn a_frozen_holder_turns_red_when_its_lease_ends() {
     let work = "work job --ttl=3 --takes=1s";
     let mut tab = after(&format!("{work}; run 300ms; c2: {work}; run 300ms; pause c1; run 1s"));
-    assert_shows(&tab, LAPTOP, &[EN.programs.frozen]);
+    assert_shows(&tab, LAPTOP, &[EN.stage.paused]);
     assert_eq!(
         lines(&tab),
         [queued("job/", 1, EN.programs.holds[0]), queued("job/", 2, EN.programs.waits)]
@@ -127,7 +127,7 @@ fn a_frozen_holder_turns_red_when_its_lease_ends() {
     assert!(view(&tab).shown.iter().all(|program| !program.is_wrong()));
 
     tab.script("run 2500ms");
-    assert_shows(&tab, LAPTOP, &[EN.programs.wrong, EN.programs.frozen]);
+    assert_shows(&tab, LAPTOP, &[EN.programs.wrong, EN.stage.paused]);
     assert_eq!(lines(&tab)[0], queued("job/", 1, EN.programs.expired));
     let ProgramsPicture { view, chart, .. } = picture(&tab.state, LAPTOP);
     let beliefs = view
@@ -271,7 +271,7 @@ fn a_request_travels_down_and_its_answer_up() {
     for _ in 0..100 {
         let scene = picture(&tab.state, LAPTOP).scene;
         let flights = scene.elements.iter().filter_map(Element::flight);
-        directions.extend(flights.map(|it| it.way.at(0.0).y < it.way.at(1.0).y));
+        directions.extend(flights.map(|it| it.at(0.0).y < it.at(1.0).y));
         tab.script("run 1ms");
     }
     directions.dedup();

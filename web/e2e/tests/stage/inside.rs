@@ -77,7 +77,7 @@ async fn a_client_gets_work_and_the_metrics_show_it() -> Answer {
     // a stopped client sends nothing more
     browser.point_and_click(".programs [aria-label*=c2]", "").await?;
     browser.point_and_click(".popover button", EN.stage.pause).await?;
-    browser.sees(".programs svg", EN.programs.frozen).await?;
+    browser.sees(".programs svg", EN.stage.paused).await?;
     let sent = "document.querySelector('.programs').textContent.match(/\\d+ of 600 sent/)[0]";
     let sent_before = browser.eval(sent).await?;
     browser.shots("clients").await?;

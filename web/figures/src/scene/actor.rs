@@ -171,7 +171,7 @@ impl Actor {
     fn rest(&self, clock: Clock) -> Pose {
         let pose = Pose::of(self.look(clock).rect);
         let flight = self.element.flight().zip(clock.virtual_us);
-        flight.map_or(pose, |(flight, now)| pose.at(flight.way.at(flight.progress(now))))
+        flight.map_or(pose, |(flight, now)| pose.at(flight.at(flight.progress(now))))
     }
 
     /// Returns when it stops changing, by the real clock. A flight doesn't count, because that follows the engine's time.

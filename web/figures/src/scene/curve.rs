@@ -2,19 +2,6 @@
 
 use super::{Point, PointF};
 
-/// The way of a message.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum MotionPath {
-    Polyline(Vec<Point>),
-}
-
-impl MotionPath {
-    pub fn at(&self, progress: f64) -> PointF {
-        let MotionPath::Polyline(points) = self;
-        along(points, progress)
-    }
-}
-
 /// Straight pieces between two or more points.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Polyline(pub Vec<PointF>);
@@ -81,7 +68,7 @@ impl Polyline {
 }
 
 /// Each piece takes the same share of the progress, however long it is.
-fn along(points: &[impl Copy + Into<PointF>], progress: f64) -> PointF {
+pub(super) fn along(points: &[impl Copy + Into<PointF>], progress: f64) -> PointF {
     let last = points.len() - 1;
     let pieces = progress * last as f64;
     let piece = (pieces as usize).min(last - 1);

@@ -1,6 +1,6 @@
 //! An actor's whole way as keyframes, so that the browser can play it by itself.
 
-use super::{Actor, Clock, Flight, MotionPath, Pose, actor::Movement};
+use super::{Actor, Clock, Flight, Pose, actor::Movement};
 
 /// A curve is played as this many straight pieces.
 const CURVE_PIECES: usize = 16;
@@ -42,14 +42,13 @@ impl Actor {
             return None;
         }
 
-        let Flight { way, sent, due } = self.element.flight()?;
+        let flight @ Flight { way, sent, due } = self.element.flight()?;
         let real_ms = |virtual_us: f64| virtual_us / 1000.0 / rate;
-        let MotionPath::Polyline(points) = way;
-        let pieces = (points.len() - 1).min(CURVE_PIECES);
+        let pieces = (way.len() - 1).min(CURVE_PIECES);
         Some(Keyframes {
             start_ms: clock.real_ms - real_ms(clock.virtual_us? - sent.us() as f64),
             duration_ms: real_ms(due.since(*sent).us() as f64),
-            poses: sample(pieces, |offset| Pose::of(self.element.rect).at(way.at(offset))),
+            poses: sample(pieces, |offset| Pose::of(self.element.rect).at(flight.at(offset))),
             is_eased: false,
         })
     }

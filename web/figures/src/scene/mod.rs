@@ -20,7 +20,7 @@ mod transition;
 
 use crate::text::measure::text_width;
 pub use actor::{Actor, Clock, Pose};
-pub use curve::{CubicBezier, MotionPath, Polyline};
+pub use curve::{CubicBezier, Polyline};
 use engine::base::{Term, Time};
 pub use flex::{Flex, Frames};
 pub use geometry::{Point, PointF, Rect};
@@ -261,7 +261,7 @@ impl Element {
 
     /// Sends the element on a flight, and puts it where it is at the time `now`.
     pub fn flying(self, flight: Flight, now: Time) -> Element {
-        let Point { x, y } = flight.way.at(flight.progress(now.us() as f64)).round();
+        let Point { x, y } = flight.at(flight.progress(now.us() as f64)).round();
         let rect = Rect::around(x, y, self.rect.width(), self.rect.height());
         Element { rect, origin: Origin::Flight(flight), ..self }
     }
@@ -374,12 +374,16 @@ pub enum Origin {
 /// The way of a message, in the engine's time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Flight {
-    pub way: MotionPath,
+    pub way: Vec<Point>,
     pub sent: Time,
     pub due: Time,
 }
 
 impl Flight {
+    pub fn at(&self, progress: f64) -> PointF {
+        curve::along(&self.way, progress)
+    }
+
     /// Returns how much of the way lies behind the message, from 0 to 1.
     pub fn progress(&self, now_us: f64) -> f64 {
         let whole = self.due.since(self.sent).us().max(1) as f64;

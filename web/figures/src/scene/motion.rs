@@ -124,7 +124,7 @@ impl Actor {
         let (to, beat) = match replacer(next.elements.iter(), &self.element.id) {
             // a message never had a place, and only ends its way
             _ if let Some(flight) = self.element.flight() => {
-                (gone.at(flight.way.at(1.0)), self.element.beat)
+                (gone.at(flight.at(1.0)), self.element.beat)
             }
             None => {
                 if is_timer_reset(&self.element, next) {
@@ -174,7 +174,7 @@ impl Transition {
             }
             _ if pace == Pace::Unroll => fade,
             (Origin::Flight(_), _) if pace == Pace::Live => return Actor::resting(element),
-            (Origin::Flight(flight), _) => Movement { from: to.at(flight.way.at(0.0)), ..fade },
+            (Origin::Flight(flight), _) => Movement { from: to.at(flight.at(0.0)), ..fade },
             // it isn't new, only unfolded
             (_, Some((fold, Exit::Folded))) => {
                 Movement::new(Pose { y: to.y, ..Pose::of(fold.rect).transparent() }, to, Beat::Room)

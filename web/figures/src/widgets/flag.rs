@@ -18,6 +18,8 @@ pub struct Flag {
     stem: Id,
     /// The best first.
     wordings: Vec<Text>,
+    /// Only a watcher's flag is round.
+    is_round: bool,
     style: Style,
     hue: Hue,
     class: &'static str,
@@ -32,6 +34,7 @@ impl Flag {
             id: StorePart::Reader.of(member),
             stem: StorePart::Stem(None).of(member),
             wordings: vec![Text::words(words), Text::literal(format!("--rev={revision}"))],
+            is_round: false,
             style: if is_yours { Style::Solid } else { Style::Outlined },
             hue: blue_if(is_yours),
             class: "",
@@ -98,7 +101,17 @@ impl Flag {
     pub fn of_detail(id: Id, wordings: Vec<Text>, style: Style, hue: Hue) -> Flag {
         let stem =
             Id { kind: ElementKind::Store(StorePart::StemOf(Box::new(id.kind.clone()))), ..id };
-        Flag { id, stem, wordings, style, hue, class: "", aliases: Vec::new(), hint: String::new() }
+        Flag {
+            id,
+            stem,
+            wordings,
+            is_round: false,
+            style,
+            hue,
+            class: "",
+            aliases: Vec::new(),
+            hint: String::new(),
+        }
     }
 
     /// Returns a flag in the look of a group of watchers: filled if they're synced, and red for victims.
@@ -109,7 +122,17 @@ impl Flag {
             Group::Victim => (Style::Outlined, Hue::Alarm, "victim"),
         };
         let (id, stem) = (StorePart::Reader.of(member), StorePart::Stem(None).of(member));
-        Flag { id, stem, wordings, style, hue, class, aliases: Vec::new(), hint: String::new() }
+        Flag {
+            id,
+            stem,
+            wordings,
+            is_round: true,
+            style,
+            hue,
+            class,
+            aliases: Vec::new(),
+            hint: String::new(),
+        }
     }
 
     /// Gives the flag and its stem other identities at the same member.
@@ -183,6 +206,7 @@ impl Flag {
 
     fn pill(&self, painter: &Painter, text: Text) -> Element {
         let pill = painter.pill(self.id.clone(), text.tone(Tone::Hue), self.style).hue(self.hue);
+        let pill = if self.is_round { pill } else { pill.shape(Shape::Box(painter.theme.stroke)) };
         let pill = pill.classes(self.class).aliases(self.aliases.clone());
         Element { hint: self.hint.clone(), ..pill.beat(Beat::Request).changes(Beat::Answer) }
     }

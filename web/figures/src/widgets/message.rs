@@ -5,8 +5,8 @@ use super::Painter;
 use crate::{
     read::{Rows, entry::label::Purpose, intent::Intent},
     scene::{
-        Control, Element, Em, Flight, Hue, Id, MotionPath, Origin, Point, PointF, Polyline, Rect,
-        Ring, Scene, Shape, Style, Text, Tone,
+        Control, Element, Em, Flight, Hue, Id, Origin, Point, PointF, Polyline, Rect, Ring, Scene,
+        Shape, Style, Text, Tone,
     },
 };
 use account::cluster::{frame::PacketView, message::Class};
@@ -113,11 +113,10 @@ impl<'a> Message<'a> {
         element.hint.clone_from(&packet.name);
         element.control = Control::Pointer;
 
-        let flight =
-            Flight { way: MotionPath::Polyline(points), sent: packet.sent, due: packet.due };
+        let flight = Flight { way: points, sent: packet.sent, due: packet.due };
         let size = element.rect;
         let at = |progress| {
-            let Point { x, y } = flight.way.at(progress).round();
+            let Point { x, y } = flight.at(progress).round();
             Rect::around(x, y, size.width(), size.height())
         };
         Some(match route.now {

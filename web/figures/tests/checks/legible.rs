@@ -75,7 +75,7 @@ pub fn labels_below_messages(scene: &Scene) -> Vec<String> {
     for message in messages {
         let (width, height) = message.rect.size();
         let way = message.flight().into_iter().flat_map(|flight| {
-            (0..=100).map(|percent| flight.way.at(f64::from(percent) / 100.0).round())
+            (0..=100).map(|percent| flight.at(f64::from(percent) / 100.0).round())
         });
         let places = Vec::from_iter(
             way.map(|it| Rect::around(it.x, it.y, width, height)).chain([message.rect]),

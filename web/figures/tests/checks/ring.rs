@@ -66,7 +66,7 @@ fn is_true_message(
     let [sender, receiver] = [from, to].map(|id| {
         PointF::from(scene.find(&ElementKind::Member.of(id)).expect("a circle").rect.center())
     });
-    let (start, end) = (flight.way.at(0.0), flight.way.at(1.0));
+    let (start, end) = (flight.at(0.0), flight.at(1.0));
 
     let detour = sender.distance(start) + start.distance(end) + end.distance(receiver)
         - sender.distance(receiver);

@@ -12,8 +12,8 @@ use crate::{
         lanes::message::{Emphasis, End, Gist, Message},
     },
     scene::{
-        Anchor, Control, CubicBezier, Element, Em, Flight, Hue, Id, Layer, MotionPath, Point,
-        PointF, Polyline, Rect, Shape, Style, Text,
+        Anchor, Control, CubicBezier, Element, Em, Flight, Hue, Id, Layer, Point, PointF, Polyline,
+        Rect, Shape, Style, Text,
     },
 };
 use account::cluster::message::Class;
@@ -163,8 +163,7 @@ impl<'a> LanesBuilder<'a> {
         }
         match message.end {
             End::Flying { due } if is_whole && message.emphasis > Emphasis::Unrelated => {
-                let flight =
-                    Flight { way: MotionPath::Polyline(vec![from, to]), sent: message.sent, due };
+                let flight = Flight { way: vec![from, to], sent: message.sent, due };
                 let size = if is_major { theme.margin } else { theme.radius };
                 let packet = dot("packet", size).flying(flight, self.view.run.timeline.now());
                 if is_major && !self.view.run.is_playing {

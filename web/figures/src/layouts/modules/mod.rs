@@ -8,8 +8,8 @@ use crate::{
     layouts::LayoutHints,
     read::{Capacity, Rows, Source, disks::Disks},
     scene::{
-        Anchor, CubicBezier, Element, Flight, Hue, Id, Layer, MotionPath, Rect, Scene, Shape,
-        Style, Text, Theme, Tone,
+        Anchor, CubicBezier, Element, Flight, Hue, Id, Layer, Rect, Scene, Shape, Style, Text,
+        Theme, Tone,
     },
     widgets::{Member, Painter, detail_id},
 };
@@ -319,8 +319,7 @@ impl Drawing<'_> {
 
             let id = self.id(Layer::Badges, "message", message.packet as usize);
             let element = Element::new(id, Rect::square(near, side), shape, Style::Solid);
-            let flight =
-                Flight { way: MotionPath::Polyline(way), sent: message.sent, due: message.due };
+            let flight = Flight { way, sent: message.sent, due: message.due };
             scene.add(
                 element.hue(Hue::You).classes("drum").flying(flight, self.source.timeline.now()),
             );

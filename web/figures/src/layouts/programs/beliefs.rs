@@ -9,7 +9,7 @@
 //!  pet  ( owl                     dog           cat >
 //! ```
 
-use super::{ProgramsBuilder, id, program_name};
+use super::{ProgramsBuilder, behaviour, id, program_name};
 use crate::{
     read::programs::{
         belief::is_passive,
@@ -63,7 +63,7 @@ struct Drawing<'a, 'b> {
     keys: Vec<Rect>,
 }
 
-pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, stage: Rect) {
+pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, mut stage: Rect) {
     let (theme, count) = (out.theme, chart.lanes.len() as i32);
     let of_members =
         Vec::from_iter(chart.outages.iter().filter(|it| matches!(it.peer, Peer::Member(_))));
@@ -73,6 +73,7 @@ pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, stage: Rect) 
     let spare = stage.height() - below - count * theme.px(MIN_LANE_HEIGHT) - theme.padding;
     let keys = (spare / (key_height + theme.gap)).clamp(0, chart.keys.len() as i32);
     let keys_height = keys * (key_height + theme.gap) + theme.padding;
+    let has_footer = behaviour::draw_below(out, &mut stage, spare + theme.padding - keys_height);
     let pitch = ((stage.height() - below - keys_height) / count).min(theme.px(MAX_LANE_HEIGHT));
 
     let mut rest = stage.with_height(pitch * count + keys_height + below);
@@ -123,7 +124,9 @@ pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, stage: Rect) 
         drawing.bracket(&mut space, outage, chart.lanes.len(), members.bottom);
     }
     drawing.renewals(&mut space);
-    drawing.behaviours(&mut space);
+    if !has_footer {
+        drawing.behaviours(&mut space);
+    }
     axis.draw(&theme, &mut drawing.out.scene, &mut space, rest, now);
 }
 
@@ -294,12 +297,10 @@ impl Drawing<'_, '_> {
             top: first.top - theme.stroke,
             bottom: last.bottom + theme.line_height,
         };
-        self.out.scene.add(Element::new(
-            id(Layer::Badges, "milestone"),
-            rect,
-            Shape::Round,
-            Style::Solid,
-        ));
+        // a dark line is a compaction in every picture
+        let hue = if matches!(milestone, Milestone::Compaction) { Hue::Ink } else { Hue::Alarm };
+        let line = Element::new(id(Layer::Badges, "milestone"), rect, Shape::Round, Style::Solid);
+        self.out.scene.add(line.hue(hue));
         space.reserve(rect);
 
         let (name, owner) = match milestone {
@@ -334,7 +335,7 @@ impl Drawing<'_, '_> {
 
         let word = Text::note(match outage.kind {
             OutageKind::Down => text.down,
-            OutageKind::Frozen => text.frozen,
+            OutageKind::Frozen => self.out.words.stage.paused,
             OutageKind::CutOff => text.cut_off,
         });
         let word = if matches!(outage.peer, Peer::Member(_)) {
@@ -348,23 +349,26 @@ impl Drawing<'_, '_> {
         self.note(space, name, &[word.bold()], &points.map(|(x, anchor)| (Point { x, y }, anchor)));
     }
 
-    /// Says what each version does, while its first lane has room after its bars.
+    /// Says what each version does, wherever its first lane has room.
     fn behaviours(&mut self, space: &mut FreeSpace) {
         let (theme, mut named) = (self.out.theme, Vec::new());
         for (lane, &bar) in self.chart.lanes.iter().zip(&self.bars) {
             let Some(version) = lane.version.filter(|it| !named.contains(it)) else { continue };
             named.push(version);
-            let (wrong, right) = self.out.words.programs.behaviour(version.recipe);
             let left = self.axis.clamped_x(self.now) + theme.margin;
-            let lines =
-                theme.wrap(if version.is_wrong() { wrong } else { right }, self.axis.right - left);
-            let block = Rect { left, ..bar }.with_height(theme.line_height * lines.len() as i32);
-            if lines.len() > 2 || space.take([block]).is_none() {
-                continue;
-            }
-            for (at, line) in lines.iter().enumerate() {
-                let name = format!("{} does {at}", program_name(lane.program));
-                self.out.label(name, [Text::note(line)], block.row(at, lines.len()), Anchor::Start);
+            let after = Rect { left, ..bar }.with_height(2 * theme.line_height);
+            let lane = Rect { left: self.axis.left, ..bar };
+            let above = Rect { top: bar.top - theme.button_height, bottom: bar.top, ..lane };
+            let below = lane.below(theme.button_height + 2 * theme.padding);
+            let frames = [(after, Anchor::Start), (above, Anchor::End), (below, Anchor::End)];
+            let labels = frames.into_iter().find_map(|(frame, anchor)| {
+                let labels = behaviour::labels(self.out, version, frame, anchor);
+                let fits = theme.line_height * labels.len() as i32 <= frame.height();
+                (fits && labels.iter().all(|it| space.is_free(it.rect))).then_some(labels)
+            });
+            for label in labels.into_iter().flatten() {
+                space.reserve(label.rect);
+                self.out.scene.add(label);
             }
         }
     }

@@ -116,8 +116,13 @@ impl ProgramsBuilder<'_> {
                     .map(|it| Text::words(it).bold().tone(Tone::Alarm))
                     .into()
             }
-            Some(update) => vec![Text::note(text.was_current(update.held)).bold()],
-            None => return (vec![Text::literal(&band.note).tone(Tone::Muted)], Anchor::End),
+            Some(update) if update.is_written != Some(true) => {
+                vec![Text::note(text.was_current(update.held)).bold()]
+            }
+            // once it's written, that check is history
+            Some(_) | None => {
+                return (vec![Text::literal(&band.note).tone(Tone::Muted)], Anchor::End);
+            }
         };
         (wordings, Anchor::Middle)
     }

@@ -9,7 +9,7 @@
 //!  web    ( no-node  node-a  running >
 //! ```
 
-use super::{ProgramsBuilder, etcd, id, program_name, wire};
+use super::{ProgramsBuilder, behaviour, etcd, id, program_name, wire};
 use crate::{
     read::programs::{Capacity, ProgramView, history::HeldValue},
     scene::{
@@ -47,11 +47,14 @@ pub(super) fn capacity(theme: &Theme, stage: Rect, is_narrow: bool) -> Capacity 
     }
 }
 
-pub(super) fn draw(out: &mut ProgramsBuilder, stage: Rect) {
+pub(super) fn draw(out: &mut ProgramsBuilder, mut stage: Rect) {
     let (theme, view, is_stacked) = (out.theme, out.view, out.is_narrow);
     let (count, keys) = (view.shown.len().max(1), view.etcd.keys.len().max(1) as i32);
     let clients = theme.px(if is_stacked { STACKED_CLIENTS_HEIGHT } else { CLIENTS_HEIGHT });
-    let spare = stage.height() - clients - theme.px(MIN_WAY) - etcd::height(&theme);
+    let fixed = clients + theme.px(MIN_WAY) + etcd::height(&theme);
+    let beyond_keys = stage.height() - fixed - keys * theme.px(etcd::MIN_KEY_HEIGHT);
+    behaviour::draw_below(out, &mut stage, beyond_keys);
+    let spare = stage.height() - fixed;
     let key_height = (spare / keys).min(theme.px(etcd::MAX_KEY_HEIGHT)).max(theme.chip_height);
 
     // more keys mustn't move the clients, so the picture hangs from the top

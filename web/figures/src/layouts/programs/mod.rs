@@ -1,5 +1,6 @@
 //! The two figures of programs: what each client holds now, and what each has believed over time.
 
+mod behaviour;
 mod beliefs;
 mod etcd;
 mod holdings;
@@ -189,7 +190,7 @@ impl ProgramsBuilder<'_> {
         let letter =
             version.map(|it| format!("{} · c{client}", it.side_name().to_ascii_uppercase()));
         let name = letter.or_else(|| running.and_then(|it| it.name.clone()));
-        // a program that runs at your terminal has beliefs of its own, so it isn't you
+        // a program that runs at your terminal has beliefs of its own, so it has neither your name nor your colour
         let name = name.or_else(|| program.command.map(|_| format!("c{client}")));
         let names = ShortNames::default().with_clients(name.map(|name| (client, name)).as_slice());
         let is_paused = running.is_some_and(|it| it.is_paused);
@@ -202,7 +203,11 @@ impl ProgramsBuilder<'_> {
             figure,
             Some(room),
         );
-        let place = own.elements[0].rect;
+        let drawn = &mut own.elements[0];
+        if program.command.is_some() && !is_paused {
+            drawn.hue = Hue::Ink;
+        }
+        let place = drawn.rect;
         self.scene.add_copy(&program_name(program), own);
         if running.is_some() {
             let id = id(Layer::Handles, format!("menu {}", program_name(program)));

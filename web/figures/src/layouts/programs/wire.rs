@@ -10,8 +10,7 @@ use crate::{
         },
     },
     scene::{
-        Anchor, CubicBezier, Element, Flight, Hue, Layer, MotionPath, Point, Rect, Scene, Style,
-        Text, Tone,
+        Anchor, CubicBezier, Element, Flight, Hue, Layer, Point, Rect, Scene, Style, Text, Tone,
     },
     text::Span,
     widgets::{
@@ -117,8 +116,7 @@ pub(super) fn draw(out: &mut ProgramsBuilder, program: &ProgramView, from: Point
         if transit.is_to_client {
             ends.reverse();
         }
-        let flight =
-            Flight { way: MotionPath::Polyline(ends.into()), sent: transit.sent, due: transit.due };
+        let flight = Flight { way: ends.into(), sent: transit.sent, due: transit.due };
         pill = pill.flying(flight, out.source.timeline.now());
     }
     out.scene.add(pill);
@@ -187,7 +185,7 @@ fn state(out: &ProgramsBuilder, program: &ProgramView) -> Vec<Text> {
     let text = &out.words.programs;
     let word = match &program.stream {
         _ if program.is_cut_off => return vec![Text::words(text.cut_off).bold().tone(Tone::Alarm)],
-        _ if program.is_paused => return vec![Text::note(text.frozen).bold()],
+        _ if program.is_paused => return vec![Text::note(out.words.stage.paused).bold()],
         _ if program.slower > Time(0) => {
             return vec![Text::note(text.slower(Span(program.slower)))];
         }

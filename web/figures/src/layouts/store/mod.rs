@@ -130,8 +130,9 @@ fn as_told(view: &StoreView, rows: &Rows) -> StoreView {
             && keys.iter().any(|key| is_watched(&cursor.watched, key))
     });
     let requests = rows.clients.iter().flat_map(|client| &client.request);
-    let read_at =
-        requests.filter(|request| request.has_arrived).find_map(|request| request.reads_at);
+    let read_at = requests
+        .filter(|request| request.has_arrived)
+        .find_map(|request| Some((request.reads_at?, request.client)));
     StoreView {
         read_at,
         watcher_count: view.watchers.len(),

@@ -42,8 +42,8 @@ pub struct StoreView {
     pub removed: Vec<(i64, Label)>,
     /// The changes that the followed request is about, and those that are going to a watcher.
     pub lit: Vec<(Bytes, i64)>,
-    /// The past revision that the followed request reads here.
-    pub read_at: Option<i64>,
+    /// The past revision that the followed request reads here, and its client.
+    pub read_at: Option<(i64, ClientId)>,
     pub watchers: Vec<Cursor>,
     pub watcher_count: usize,
     /// The first event of each response that is on its way: its client, its key and its revision.
@@ -190,7 +190,7 @@ impl StoreView {
     fn light_request(&mut self, rows: &Rows) {
         let request = rows.request.as_ref();
         let is_here = |it: &&Request| it.member == self.member && it.has_arrived;
-        self.read_at = request.filter(is_here).and_then(|it| it.reads_at);
+        self.read_at = request.filter(is_here).and_then(|it| Some((it.reads_at?, it.client)));
 
         for key in self.keys.iter().flat_map(|keys| &keys.histories).map(|history| &history.key) {
             self.lit.extend(rows.lit(self.member, key).map(|revision| (key.clone(), revision)));

@@ -112,7 +112,7 @@ words! {
         left(left: &str): "{left} left";
         next_to_end: "Next to end";
         heap_more: "a heap, checked every 500 ms";
-        heap_sorted: "fully sorted here; etcd only keeps each above the later ones";
+        heap_sorted: "simplified: etcd’s heap is only partly sorted";
         no_heap: "Only the leader has it.";
         stored: "What every member stores";
         stored_more: "no countdown";
@@ -227,7 +227,7 @@ words! {
         bytes: "Bytes";
         open_segment(seq: u64): "Show the records of segment {seq}";
         wal_of(member: MachineId): "{member}’s WAL, on its disk";
-        replays: "a restart replays these";
+        replays: "a restart reads these";
         database_saved(index: Index): "the database has entry {index}";
         has_segments(n: usize, member: MachineId): "{member}’s WAL has {n} segments.";
         has_segments_more: "A full segment is cut, and the next one begins. None can go until a snapshot releases it.";
@@ -243,7 +243,7 @@ words! {
         buckets: "Buckets";
         root: "root";
         meta_page: "meta page";
-        commit(txid: u64): "commit {txid}";
+        commit(txid: u64): "txid {txid}";
         counts_meta: ["a restart takes the newer one", "the newer one"];
         shared: ["in both trees", "in both"];
         shared_with_earlier: ["the last of the shared leaves", "in both trees", "in both"];
@@ -253,7 +253,7 @@ words! {
         no_meta_yet: ["a copy, on the disk", "a copy"];
         orphaned: ["free: no meta page leads here", "free again", "free"];
         page_use(PageUse): { Kept => "in use", Replaced => "old", Free => "free" };
-        page_use_long(PageUse): { Kept => "in use", Replaced => "replaced, and free after the next commit", Free => "free, but still part of the file" };
+        page_use_long(PageUse): { Kept => "in use", Replaced => "replaced, and free after the next save", Free => "free, but still part of the file" };
         sent_to_whom: "Each watcher";
         lookup: "Map and tree";
         inside(member: MachineId): "inside {member}";
@@ -273,7 +273,7 @@ words! {
         both_branches: "Both branches";
         older_txn: "An older one";
         newest_txn: "The newest";
-        not_rewritten: "never pointed at the copies";
+        not_rewritten: "wasn’t updated in time";
         holds: "holds";
         watchers_heading: "watchers";
         no_leases_hint: "A lease shows here at every member, and runs down at the leader.";

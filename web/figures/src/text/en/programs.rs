@@ -14,7 +14,6 @@ words! {
         see_queue: "See the queue";
 
         program(letter: &str): "Program {letter}";
-        frozen: "frozen";
         slower(by: Span): "{by} slower";
         wrong: "wrong";
         more_clients(count: usize): "+{count} more";
@@ -57,7 +56,7 @@ words! {
         copy: "copy";
         copy_of(revision: i64): "copy of rev. {revision}";
         is_behind(held: i64, found: i64): "the copy is of revision {held}, but etcd has {found}";
-        was_current(held: i64): "its read found {held} too";
+        was_current(held: i64): "the copy matched revision {held}";
         create: "create";
         update: "update";
         write_if(revision: i64): "write if still {revision}?";

@@ -26,12 +26,12 @@ words! {
         /// Why a member becomes a pre-candidate, a candidate, the leader, and a pre-candidate again.
         role_reasons: ["its timer runs out", "it could win", "a majority votes", "it times out again"];
         back_to_follower:
-            "it hears of a leader or a newer term, too many say no, or it loses its majority";
+            "it finds a leader or a newer term, or has no majority";
         cut_off: "cut off";
         /// The brackets below the member list.
         a_majority(count: usize): "a majority: {count}";
         two_majorities(count: usize): "two majorities: {count}";
-        to_spare(count: usize): "to spare: {count}";
+        to_spare(count: usize): "can be down: {count}";
         missing(count: usize): "{count} missing";
 
         entries(n: usize): { 1 => "{n} entry", _ => "{n} entries" };

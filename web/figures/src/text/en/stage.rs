@@ -23,7 +23,7 @@ words! {
         awaited_short: "expected";
         pre_candidate_short: "pre-vote";
         removed: "removed";
-        paused: "paused";
+        paused: "frozen";
         pause: "Pause";
         resume: "Resume";
         wipe: "Wipe its disk";

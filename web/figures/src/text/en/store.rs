@@ -7,7 +7,7 @@ words! {
     /// Where a text has a short form, the picture takes that if the long one doesn't fit.
     pub struct StoreWords {
         title(member: MachineId): "{member}’s store";
-        in_file: "as in its file";
+        in_file: "down, so this is its file";
         unloaded: "not loaded yet";
         not_yet: "not yet";
         show(member: MachineId): "Show {member}’s store";
@@ -41,7 +41,7 @@ words! {
         };
         equal(members: &str): "Same revision at {members}.";
         behind(members: &str, revision: i64): "Still at revision {revision}: {members}.";
-        ahead(members: &str, revision: i64): "Revision {revision} is already at {members}.";
+        ahead(members: &str, revision: i64): "The newest revision is {revision}, at {members}.";
         compacted_at(members: &str, revision: i64): "Compacted at {revision}: {members}.";
         not_compacted(members: &str): "Not compacted: {members}.";
         not_running(members: &str): "Not running: {members}.";

@@ -9,7 +9,7 @@ use crate::{
     scene::{Anchor, ElementKind, Point, Rect, Scene, StorePart, Text},
     widgets::{Flag, Painter},
 };
-use engine::base::MachineId;
+use engine::{base::MachineId, lab::script::TERMINAL};
 
 /// Returns a watcher's flag, and the first of some keys that it watches. The flag names its key unless its stem shows that.
 pub fn watcher_flag(
@@ -44,11 +44,13 @@ impl Store<'_, '_> {
             rest.take_right(theme.width(&count(view.watcher_count)[1]) + theme.gap);
         }
 
-        if let Some(revision) = view.read_at.filter(|it| *it <= keys.revision)
+        if let Some((revision, client)) = view.read_at
+            && revision <= keys.revision
             && let Some(column) = frames.scale.around(revision, frames.body)
         {
             let top = Point { x: column.center_x(), y: frames.line(0).bottom - theme.gap };
-            let flag = Flag::of_request(view.member, text.read_at(revision), revision, true);
+            let flag =
+                Flag::of_request(view.member, text.read_at(revision), revision, client == TERMINAL);
             flag.hang(painter, scene, &mut frames.space, top, rest);
         }
 
@@ -108,7 +110,8 @@ impl Store<'_, '_> {
             let band = line.with_x_of(past);
             let at_wall = at(band.shrink_x(theme.gap), Anchor::End);
             // below the keys' names, it could be taken for one of them, so that comes last
-            let places = [label.rect, at_wall, at(band, Anchor::Start), at(line, Anchor::Start)];
+            let before = at(Rect { right: band.left - theme.gap, ..line }, Anchor::End);
+            let places = [label.rect, at_wall, at(band, Anchor::Start), before];
             let places = places.into_iter().filter(|rect| rect.right <= past.right);
             frames.space.place(scene, label.aliases(["removed by the compaction".into()]), places);
         }

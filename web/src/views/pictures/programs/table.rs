@@ -9,7 +9,7 @@ pub(super) fn tables(words: Words, view: &ProgramsView) -> Vec<Detail> {
     let programs = view.all().map(|program| {
         let states = [
             (program.is_wrong(), text.wrong),
-            (program.is_paused, text.frozen),
+            (program.is_paused, words.stage.paused),
             (program.is_cut_off, text.cut_off),
         ];
         let states = Vec::from_iter(states.iter().filter(|it| it.0).map(|it| it.1));

@@ -152,7 +152,7 @@ fn progress(out: &mut CloseUpBuilder, rows: &Rows, raft: &Raft, column: Rect) {
                 tile.right + out.theme.stroke / 2,
                 tile.expand(out.theme.gap),
             );
-            out.add(rule.hue(Hue::Ink));
+            out.add(rule.hue(Hue::Grey));
         }
     }
 }

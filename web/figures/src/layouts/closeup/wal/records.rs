@@ -255,7 +255,7 @@ fn fatal(out: &mut CloseUpBuilder, line: Rect) {
 /// Draws where the last fsync has ended.
 fn sync_line(out: &mut CloseUpBuilder, x: i32, has_unsynced: bool, mut frame: Rect) {
     let (theme, text) = (out.theme, &out.words.closeup);
-    out.add(out.rule("fsync", x, frame).changes(Beat::Commit));
+    out.add(out.rule("fsync", x, frame).hue(Hue::Grey).changes(Beat::Commit));
     let line = frame.take_top(theme.line_height);
     let place = Rect { right: x - theme.padding, ..line };
     out.add(

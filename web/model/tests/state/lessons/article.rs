@@ -273,6 +273,10 @@ fn a_marker_puts_the_later_paragraphs_below_the_figure() {
 fn captions<T>(address: &str, describe: impl Fn(Caption) -> Option<T>) -> Vec<T> {
     let mut tab = Tab::open(address);
     send(&mut tab, ArticleMsg::Guess(None));
+    captions_at_stops(tab, describe)
+}
+
+fn captions_at_stops<T>(mut tab: Tab, describe: impl Fn(Caption) -> Option<T>) -> Vec<T> {
     let stops = (0..control(&tab).stops.len()).filter_map(|stop| {
         send(&mut tab, ArticleMsg::Slide(stop));
         describe(Caption::new(&tab.state, &control(&tab)))
@@ -280,13 +284,23 @@ fn captions<T>(address: &str, describe: impl Fn(Caption) -> Option<T>) -> Vec<T>
     stops.collect()
 }
 
+/// Opens a lesson whose one figure plays its last action, and has no written caption.
+fn figure_of(lab: &str, view: &str) -> Tab {
+    let head = "---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n---";
+    let text = format!("{head}\n## A\nlab: {lab}\nshow: {view}\npicture play: last action");
+    let mut tab = Tab::open("");
+    tab.lesson(LessonMsg::File("figure.md".into(), text.into()));
+    tab
+}
+
 #[test]
 fn a_caption_says_what_a_client_asks_and_gets() {
     let of_client = |caption: Caption| {
         matches!(caption, Caption::Asks(..) | Caption::Gets(..)).then(|| format!("{caption:?}"))
     };
+    let read = figure_of("run until leader; run 1s; put pet yak; run 200ms; get pet", "rows");
     assert_eq!(
-        captions("lesson=build-etcd.9", of_client),
+        captions_at_stops(read, of_client),
         [r#"Asks(1, Read, "pet")"#, r#"Gets(1, Value, "yak")"#]
     );
     assert_eq!(
@@ -298,19 +312,11 @@ fn a_caption_says_what_a_client_asks_and_gets() {
 #[test]
 fn a_caption_says_how_the_member_list_has_changed() {
     let lab = "run until leader; run 6s; member remove 3760a4ec3b84f7fa --endpoints=n1";
-    let head = "---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n---";
-    let text = format!("{head}\n## A\nlab: {lab}\nshow: members\npicture play: last action");
-    let mut tab = Tab::open("");
-    tab.lesson(LessonMsg::File("remove.md".into(), text.into()));
-
-    let told = (0..control(&tab).stops.len()).filter_map(|stop| {
-        send(&mut tab, ArticleMsg::Slide(stop));
-        let Caption::Listed(change, member) = Caption::new(&tab.state, &control(&tab)) else {
-            return None;
-        };
+    let told = captions_at_stops(figure_of(lab, "members"), |caption| {
+        let Caption::Listed(change, member) = caption else { return None };
         Some(format!("{change:?} {member}"))
     });
-    assert_eq!(told.last().as_deref(), Some("Removed n3"));
+    assert_eq!(told.last().map(String::as_str), Some("Removed n3"));
 }
 
 #[test]

@@ -306,14 +306,13 @@ fn arrows(out: &mut CloseUpBuilder, read: &KeyRead, found: &Found, scale: Scale,
     let text = &out.words.closeup;
     let words =
         Text::words(if is_refused { text.refused_at(read.at) } else { text.read_at(read.at) });
-    let pill = out.pill("read at", words, Style::Solid, x, frames.handle).hue(if is_refused {
-        Hue::Alarm
-    } else {
-        Hue::You
-    });
-    let start = Point { x, y: pill.rect.bottom };
-    out.result.scene.remove_labels_at(pill.rect);
-    out.add(pill);
+    let flag = out
+        .pill("read at", words, Style::Solid, x, frames.handle)
+        .shape(Shape::Box(theme.stroke))
+        .hue(if is_refused { Hue::Alarm } else { Hue::You });
+    let start = Point { x, y: flag.rect.bottom };
+    out.result.scene.remove_labels_at(flag.rect);
+    out.add(flag);
 
     let change = |out: &CloseUpBuilder, key: &Bytes, revision| {
         let id = ElementKind::Change { key: key.clone(), revision }.of(member);

@@ -407,7 +407,7 @@ async fn figures_of_the_page_and_its_lessons() -> Answer {
             .await?;
         println!("language_switch{name}: {:.0} ms", took.as_f64().unwrap_or_default());
     }
-    for (name, lesson) in [("_loaded", "01-three-machines.1"), ("", "07-taken-back.3")] {
+    for (name, lesson) in [("_loaded", "01-three-machines.1"), ("", "07-taken-back.5")] {
         let does = format!("location.hash = '#lesson={lesson}'");
         let title = "document.querySelector('.in-use h2')?.textContent";
         let before = browser.eval(title).await?;

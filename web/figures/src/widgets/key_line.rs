@@ -193,10 +193,7 @@ impl KeyLine<'_> {
             && self.lit.iter().any(|revision| (piece.from..=piece.to).contains(revision))
         {
             element.hue = Hue::You;
-            if self.marks == Marks::Revisions && !is_cross {
-                element.style = Style::Solid;
-                element.captions.iter_mut().for_each(|caption| caption.tone = Tone::Inverse);
-            } else if !is_cross {
+            if !is_cross {
                 element.style = Style::Bold;
             }
         }

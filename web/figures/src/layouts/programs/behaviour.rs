@@ -37,13 +37,12 @@ pub(super) fn draw_below(out: &mut ProgramsBuilder, stage: &mut Rect, spare: i32
         out.theme.line_height * labels(out, *version, *stage, Anchor::Middle).len() as i32
     };
     let heights = Vec::from_iter(versions.iter().map(height));
-    let needed = heights.iter().sum::<i32>() + out.theme.gap;
+    let needed = heights.iter().sum();
     if versions.is_empty() || spare < needed {
         return false;
     }
 
     let mut block = stage.take_bottom(needed);
-    block.take_top(out.theme.gap);
     for (version, height) in versions.into_iter().zip(heights) {
         for label in labels(out, version, block.take_top(height), Anchor::Middle) {
             out.scene.add(label);

@@ -52,7 +52,7 @@ pub(super) fn draw(out: &mut ProgramsBuilder, mut stage: Rect) {
     let (count, keys) = (view.shown.len().max(1), view.etcd.keys.len().max(1) as i32);
     let clients = theme.px(if is_stacked { STACKED_CLIENTS_HEIGHT } else { CLIENTS_HEIGHT });
     let fixed = clients + theme.px(MIN_WAY) + etcd::height(&theme);
-    let beyond_keys = stage.height() - fixed - keys * theme.px(etcd::MIN_KEY_HEIGHT);
+    let beyond_keys = stage.height() - fixed - keys * theme.chip_height;
     behaviour::draw_below(out, &mut stage, beyond_keys);
     let spare = stage.height() - fixed;
     let key_height = (spare / keys).min(theme.px(etcd::MAX_KEY_HEIGHT)).max(theme.chip_height);

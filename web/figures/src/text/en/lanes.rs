@@ -102,7 +102,7 @@ words! {
         for_entry(index: u64): "waits for entry {index}";
         for_commit: "waits for the commit";
         for_disk(time: &str): "waits for its own disk: the fsync takes {time}";
-        proposal: "forwards the write";
+        proposal: "forwards it";
         proposal_short: "proposal";
         entry(index: u64): "entry {index}";
         entries(first: u64, last: u64): "entries {first}–{last}";

@@ -59,7 +59,7 @@ words! {
             HasLeader => "no: it has a leader",
             LaterTerm => "no: it’s in a later term",
             TrustsLeader => "ignores it: heard the leader recently",
-            StillLeads => "ignores it: it still leads",
+            StillLeads => "ignores this, as it still leads",
             NoMajority => "no majority, so it stepped down",
             HigherTerm => "saw a higher term, and stepped down",
             HearsLeader => "hears the leader",

@@ -13,7 +13,7 @@ use crate::{
         disks::Disks,
         entry::{label, short_names::ShortNames},
     },
-    scene::{Anchor, Em, Hue, Rect, Style, Text, Tone},
+    scene::{Anchor, Em, Rect, Shape, Style, Text, Tone},
     text::Words,
 };
 use account::Part;
@@ -103,7 +103,8 @@ fn choices(out: &mut CloseUpBuilder, chosen: LeaseId, mut line: Rect) {
             break;
         }
         let style = if is_chosen { Style::Solid } else { Style::Outlined };
-        let mut pill = out.pill(format!("choose {id}"), text, style, 0, line).hue(Hue::You);
+        let mut pill =
+            out.pill(format!("choose {id}"), text, style, 0, line).shape(Shape::Box(theme.gap));
         pill.rect = line.take_left(width);
         line.take_left(theme.gap);
         out.choice(

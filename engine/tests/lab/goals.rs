@@ -59,6 +59,11 @@ const CASES: [(&str, &str, &str); 38] = [
     ("applied without = n1", "put without n1", "put without n2"),
     ("guarded pet = dog", "only-if mod pet = 2 then put pet dog", ALWAYS_HOLDS),
     (
+        "guarded pet = dog",
+        "only-if mod pet = 2 then put pet dog else get pet",
+        "only-if mod pet = 2 then put pet dog else put pet dog",
+    ),
+    (
         "guarded pet",
         "only-if value pet = cat then del pet",
         "only-if mod pet = 9 then get pet else put pet dog",

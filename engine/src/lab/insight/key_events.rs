@@ -36,7 +36,7 @@ pub(crate) enum KeyEventKind {
     /// A member applies a new transaction that compares the key.
     Compared,
     /// A member applies a new write in a transaction whose comparisons have held, and one of
-    /// which is false after that write. So it would have noticed another writer.
+    /// which is false after that write. So it would have given way to another writer.
     Guarded,
     /// A client receives the answer to a get.
     Read,
@@ -383,8 +383,11 @@ impl Applying {
 
     /// Returns true if the entry's comparisons have held, and one is false for the row it wrote.
     fn is_guarded(&self, row: &KeyValue) -> bool {
-        let mut compares = self.new.iter().flat_map(|entry| &entry.contents.compares);
-        !self.has_false_comparison && compares.any(|it| it.key == row.key && !it.holds(row))
+        let Some(NewEntry { contents, .. }) = &self.new else { return false };
+        // if the other branch writes the key too, the comparison protects nothing
+        let writes = contents.changes.iter().filter(|(key, _)| *key == row.key).count();
+        let would_fail = contents.compares.iter().any(|it| it.key == row.key && !it.holds(row));
+        writes == 1 && would_fail && !self.has_false_comparison
     }
 }
 

@@ -73,7 +73,9 @@ pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, mut stage: Re
     let spare = stage.height() - below - count * theme.px(MIN_LANE_HEIGHT) - theme.padding;
     let keys = (spare / (key_height + theme.gap)).clamp(0, chart.keys.len() as i32);
     let keys_height = keys * (key_height + theme.gap) + theme.padding;
-    let has_footer = behaviour::draw_below(out, &mut stage, spare + theme.padding - keys_height);
+    // the lanes can do without the padding below them
+    let has_footer =
+        behaviour::draw_below(out, &mut stage, spare + 2 * theme.padding - keys_height);
     let pitch = ((stage.height() - below - keys_height) / count).min(theme.px(MAX_LANE_HEIGHT));
 
     let mut rest = stage.with_height(pitch * count + keys_height + below);

@@ -36,7 +36,7 @@ const ALWAYS_HOLDS: &str = r#"txn <<<$'mod("pet") > "0"\n\nput pet dog\n\n\n'"#;
 const CATCH_UP: &str = "crash n2; restart n2; run 1s";
 
 /// A condition, commands that meet it, and similar ones that don't.
-const CASES: [(&str, &str, &str); 38] = [
+const CASES: [(&str, &str, &str); 39] = [
     ("appended a = 1 at n1", "put a 1 --endpoints=n2", "put a 2"),
     ("appended any-key", "del a", "crash n1; run 3s"),
     ("applied a = 1 at n3", "put a 1; run 1s", "isolate n3; put a 1 --endpoints=n1; run 1s"),

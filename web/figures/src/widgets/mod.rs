@@ -9,8 +9,8 @@
 //! | pale | not on the disk yet |
 //! | grey | down, or no longer needed |
 //! | an empty dotted outline | gone |
-//! | an upright dark line | what's left of it has been given up, as by a compaction |
-//! | an upright grey line | what's left of it is on a disk |
+//! | a dark line across a row | everything before it is given up, as by a compaction |
+//! | a grey line across a log | everything before it is on a disk |
 //! | a round flag | a watcher. Any other flag is square |
 //! | a folded corner | a file |
 //! | mint above, sand below | memory and disk |

@@ -73,7 +73,7 @@ pub(super) fn draw(out: &mut ProgramsBuilder, chart: &BeliefChart, mut stage: Re
     let spare = stage.height() - below - count * theme.px(MIN_LANE_HEIGHT) - theme.padding;
     let keys = (spare / (key_height + theme.gap)).clamp(0, chart.keys.len() as i32);
     let keys_height = keys * (key_height + theme.gap) + theme.padding;
-    // the lanes can do without the padding below them
+    // the lanes may shrink by one padding, so that four of them still leave room for two sentences
     let has_footer =
         behaviour::draw_below(out, &mut stage, spare + 2 * theme.padding - keys_height);
     let pitch = ((stage.height() - below - keys_height) / count).min(theme.px(MAX_LANE_HEIGHT));
@@ -299,7 +299,7 @@ impl Drawing<'_, '_> {
             top: first.top - theme.stroke,
             bottom: last.bottom + theme.line_height,
         };
-        // a dark line is a compaction in every picture
+        // a dark line would be taken for a compaction's wall
         let hue = if matches!(milestone, Milestone::Compaction) { Hue::Ink } else { Hue::Alarm };
         let line = Element::new(id(Layer::Badges, "milestone"), rect, Shape::Round, Style::Solid);
         self.out.scene.add(line.hue(hue));

@@ -62,7 +62,6 @@ fn every_third_step_of_the_core_has_something_to_do() {
     for lesson in core(&all) {
         let is_active = Vec::from_iter(lesson.steps.iter().map(|step| {
             step.with_sides().any(|it| it.goal.is_some() || it.figure.knob.is_some())
-                || step.demo.is_some()
                 || step.figure.button.is_some()
                 || step.title == "Your cluster"
         }));

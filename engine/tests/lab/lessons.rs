@@ -81,12 +81,9 @@ fn bones(step: &Step) -> String {
         let marks = goal.marks.iter().map(|(clause, _)| clause.to_string());
         (marks.collect::<Vec<_>>(), &goal.conditions, &goal.solution, &goal.wrong)
     });
-    let demo = step.demo.as_ref().map(|demo| &demo.lab);
     let figures = (step.paragraphs_above, [&step.figure, &step.result].map(figure_bones));
     let sides = Vec::from_iter(step.side_figures.iter().map(|it| (it.start, bones(&it.step))));
-    format!(
-        "{term:?} {lab:?} {expect:?} {predict:?} {goal:?} {demo:?} {references:?} {figures:?} {sides:?}"
-    )
+    format!("{term:?} {lab:?} {expect:?} {predict:?} {goal:?} {references:?} {figures:?} {sides:?}")
 }
 
 /// The same for a knob, without the words of its values.

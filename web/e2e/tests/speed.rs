@@ -414,11 +414,6 @@ async fn figures_of_the_page_and_its_lessons() -> Answer {
         let took = browser.eval(&until(&does, &format!("({title} ?? null) !== {before}"))).await?;
         println!("lesson_switch{name}: {:.0} ms", took.as_f64().unwrap_or_default());
     }
-    browser.eval("document.querySelector('.demo').scrollIntoView()").await?;
-    browser.until("!!document.querySelector('.demo .member')").await?;
-    println!("demo_main_thread: {:.3} s/s", browser.main_thread_load(SPAN).await?);
-    browser.eval("document.querySelector('.demo').remove()").await?;
-    println!("demo_main_thread_without: {:.3} s/s", browser.main_thread_load(SPAN).await?);
     Ok(())
 }
 

@@ -43,8 +43,6 @@ pub struct Options<'a> {
     pub omits_your_command: bool,
     /// The type grows up to this size where there's room.
     pub max_type_size: i32,
-    /// The ring has no cards, and shows every link.
-    pub is_bare: bool,
 }
 
 impl Options<'_> {
@@ -68,7 +66,6 @@ impl Options<'_> {
             has_clients: false,
             omits_your_command: false,
             max_type_size: theme.type_size,
-            is_bare: false,
         }
     }
 }

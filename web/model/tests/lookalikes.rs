@@ -241,7 +241,7 @@ fn open_lesson(head: &str, lines: &str) -> Result<String, String> {
 
 fn commands(lesson: &Lesson) -> Vec<String> {
     let step = &lesson.steps[0];
-    let demo = step.demo.iter().flat_map(|demo| &demo.lab);
+    let demo = step.side_figures.iter().flat_map(|side| &side.step.lab);
     let wrong = step.goal.iter().flat_map(|goal| goal.wrong.iter().flatten());
     let lines = step.whole().chain(demo).chain(wrong);
     let lines = lines.map(|line| line.trim_start_matches("@900 2000000 "));

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     base::{MachineId, pasted::retyped_command},
     etcd::etcdctl::Wrong,
-    lab::script::clause::condition::Condition,
+    lab::script::{Command, clause::condition::Condition},
 };
 
 const SIDE_FIGURE: &str = "side figure: ";
@@ -95,8 +95,19 @@ fn finish(sections: Vec<Section>, lesson: &mut Lesson) -> Result<(), Mistake> {
             continue;
         }
 
-        let sides = figures.map(|draft| SideFigure { start: draft.start, step: draft.finish() });
-        step.side_figures = sides.collect();
+        // the figures of `demo:` lines come last, so that the others keep their numbers in links
+        let mut demos = std::mem::take(&mut step.side_figures);
+        for draft in figures {
+            let mut side = SideFigure { start: draft.start, step: draft.finish() };
+            demos.append(&mut side.step.side_figures);
+            step.side_figures.push(side);
+        }
+        for mut demo in demos {
+            if !demo.step.lab.first().is_some_and(|line| line.starts_with("cluster")) {
+                demo.step.lab.insert(0, Command::Cluster(lesson.cluster.clone()).to_string());
+            }
+            step.side_figures.push(demo);
+        }
         lesson.steps.push(step);
     }
     Ok(())

@@ -174,8 +174,6 @@ pub struct Step {
     pub goal: Option<Goal>,
     /// True if a broken promise is the answer here. The page then doesn't report it while the step is open.
     pub quiet: bool,
-    /// A small cluster of its own within the text.
-    pub demo: Option<Demo>,
     pub real_life: Option<RealLife>,
     pub advice: Option<Advice>,
 }
@@ -249,9 +247,8 @@ impl Step {
             let marks = goal.marks.iter().map(|(_, text)| text);
             marks.chain([&goal.text, &goal.hint]).chain(&goal.after)
         });
-        let demo = self.demo.iter().map(|demo| &demo.caption);
         let real_life = self.real_life.iter().flat_map(|it| [&it.symptom, &it.command, &it.fix]);
-        self.text.iter().chain(predict).chain(goal).chain(demo).chain(real_life)
+        self.text.iter().chain(predict).chain(goal).chain(real_life)
     }
 }
 
@@ -265,13 +262,6 @@ pub struct RealLife {
     pub fix: Paragraph,
     /// The address of a page in etcd's documentation.
     pub link: String,
-}
-
-/// A small cluster within a text: its caption, and the commands that lead to its start. It then runs by itself.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Demo {
-    pub caption: Paragraph,
-    pub lab: Vec<String>,
 }
 
 /// A paragraph, in pieces.

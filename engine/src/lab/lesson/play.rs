@@ -1,7 +1,7 @@
 //! Plays a lesson: builds the cluster as it is at a step, at a side figure or at a knob's position.
 
 pub use super::check::{review, untrue};
-use super::{Demo, Lesson, SideStart, Step, knob::Position, timed::TimedLine};
+use super::{Lesson, SideStart, Step, knob::Position, timed::TimedLine};
 use crate::{
     base::Text,
     lab::{
@@ -68,13 +68,6 @@ pub fn position(start: &Timeline, position: &Position) -> Timeline {
 /// Returns a copy with room for so many more moments.
 pub(super) fn copy(start: &Timeline, room: MomentId) -> Timeline {
     start.clone().with_room(start.head() + room)
-}
-
-/// Returns a text's small cluster, at its start.
-pub fn demo(lesson: &Lesson, demo: &Demo) -> Timeline {
-    let mut timeline = Timeline::new(lesson.cluster.clone()).with_room(MOMENTS_MAX);
-    demo.lab.iter().for_each(|line| run(&mut timeline, line));
-    timeline
 }
 
 /// Runs a line to its end. Errors are ignored because the lesson may be about them.

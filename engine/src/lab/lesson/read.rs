@@ -37,7 +37,7 @@
 //! `side figure: after this step` begins another figure in the step, with the same lines as a step has. Its commands run on a
 //! copy of the cluster. Any figure can be a [knob](super::knob).
 //!
-//! `demo: What it shows :: cluster 3; run until leader` puts a small cluster of its own into the text.
+//! `demo: What it shows :: cluster 3; run until leader` is short for a last side figure with a new cluster.
 //!
 //! `real life: a symptom :: the first command :: the fix :: https://etcd.io/docs/…` tells an operator what to do.
 //!
@@ -59,8 +59,8 @@
 //! texts refer to it by that term in every language.
 
 use super::{
-    Choice, Demo, Goal, Lesson, LessonKind, Paragraph, Piece, Predict, RealLife, Step, body,
-    figure::client_names, knob::Knob, timed::TimedLine,
+    Choice, Goal, Lesson, LessonKind, Paragraph, Piece, Predict, RealLife, SideFigure, SideStart,
+    Step, body, figure::client_names, knob::Knob, timed::TimedLine,
 };
 use crate::{
     base::{
@@ -216,7 +216,9 @@ impl Step {
                     text!("a demo has two parts"),
                     text!("write demo: what it shows :: cluster 3; run until leader"),
                 ))?;
-                self.demo = Some(Demo { caption: paragraph(caption)?, lab: checked(lab)? });
+                let (text, lab) = (vec![paragraph(caption)?], checked(lab)?);
+                let step = Step { text, lab, ..Step::default() };
+                self.side_figures = vec![SideFigure { start: SideStart::BeforeStep, step }];
             }
             "real life" => self.real_life = Some(real_life(rest)?),
             "expect" => self.expect.push(clause(rest)?),

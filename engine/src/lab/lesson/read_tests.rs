@@ -124,3 +124,13 @@ fn what_a_member_leaves_out_is_not_missing_from_the_rows_of_its_result() {
     assert_eq!(without("inside n1"), [Log]);
     assert_eq!(without("ring"), [Log, Details, MemberLogs]);
 }
+
+#[test]
+fn a_demo_line_is_the_last_side_figure_and_starts_its_own_cluster() {
+    let text = "---\ntitle: T\nminutes: 1\ncluster: 5 --seed=2\n---\n## A\nlab: put pet cat\n\
+        demo: Cut a line. :: run until leader\nside figure: after this step\nlab: get pet";
+    let lesson = read("own", text).expect("a lesson");
+    let labs = Vec::from_iter(lesson.steps[0].side_figures.iter().map(|it| it.step.lab.join("; ")));
+    assert_eq!(labs, ["get pet", "cluster 5 --seed=2; run until leader"]);
+    assert_eq!(lesson.steps[0].side_figures[1].step.text, [[Piece::Plain("Cut a line.".into())]]);
+}

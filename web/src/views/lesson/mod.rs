@@ -7,7 +7,6 @@
 
 pub mod article;
 mod challenge;
-mod demo;
 mod editor;
 mod knob;
 mod light;

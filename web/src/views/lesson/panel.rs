@@ -3,7 +3,6 @@
 
 use super::{
     challenge::Ladder,
-    demo::Demo,
     knob,
     pieces::{advice, meaning, open, real_life, still, title_class},
     prose::Prose,
@@ -190,7 +189,6 @@ fn step_text(
                 if *has_text { { prose.paragraphs(text) } }
             </div>
             // absent parts still take their place in the list, so that Yew keeps the others as they are
-            { step.demo.clone().map(|script| figure(session, script, prose)).unwrap_or_default() }
             { predict.map(|it| question(session, it, prose, Some(&guess))).unwrap_or_default() }
             { step.goal.as_ref().map(|it| task::card(session, it, &it.after, status, prose, Html::default(), on)).unwrap_or_default() }
             { step.advice.as_ref().map(|it| advice(*words, it)).unwrap_or_default() }
@@ -265,18 +263,6 @@ fn narration(words: Words, state: &State, session: &LessonSession) -> Option<Str
     }
     let step = session.story_cursor.as_ref()?.story.steps.get(session.walked()?)?;
     Some(words.engine(&step.headline).to_string())
-}
-
-/// A cluster within the text, with its caption. It's folded, because the stage already has a picture.
-fn figure(session: &LessonSession, script: engine::lab::lesson::Demo, prose: &Prose) -> Html {
-    let (words, lesson) = (prose.words, session.lesson.clone());
-    let caption = prose.paragraph(&script.caption);
-    html! {
-        <details key={format!("{} {}", lesson.name, session.step)}>
-            <summary>{ words.lesson.demo }</summary>
-            <figure><Demo {words} {lesson} {script} /><figcaption>{ caption }</figcaption></figure>
-        </details>
-    }
 }
 
 /// The buttons: back, one for each step, and next.

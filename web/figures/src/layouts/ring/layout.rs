@@ -81,13 +81,13 @@ pub struct Measures {
 }
 
 impl Measures {
-    pub fn new(hints: &LayoutHints, frame: &Frame, is_bare: bool) -> Measures {
+    pub fn new(hints: &LayoutHints, frame: &Frame) -> Measures {
         let (theme, stage) = (&hints.theme, hints.stage);
         let is_wide = stage.width() >= theme.px(WIDE_STAGE);
         let [high, low] = DOCK_HEIGHTS.map(|it| theme.px(it));
         let is_low = stage.height() < theme.px(AMPLE_HEIGHT);
         let dock = if is_low { low } else { high };
-        let dock_height = if is_wide || is_bare { 0 } else { dock };
+        let dock_height = if is_wide { 0 } else { dock };
 
         let sides = &frame.sides.groups;
         let is_cut = sides.len() > 1;
@@ -109,7 +109,6 @@ impl Measures {
         let reach_percent = if is_wide { WIDE_REACH_PERCENT } else { NARROW_REACH_PERCENT };
         let members = frame.members.iter().filter(|it| it.has_seat()).count();
         let is_triangle = hints.prompt.is_none()
-            && !is_bare
             && is_triangle(hints.omitted, hints.omitted.shown_members(members));
         let radius = match (is_wide, is_low) {
             (true, true) => LOW_RADIUS,
@@ -121,7 +120,7 @@ impl Measures {
         Measures {
             is_triangle,
             capacity: Capacity { indexes, revisions, fold_step: 1, has_one_key: true },
-            store_keys: if is_bare || hints.omitted.store { 0 } else { store_keys },
+            store_keys: if hints.omitted.store { 0 } else { store_keys },
             store_size,
             is_wide,
             is_low,

@@ -59,7 +59,7 @@ impl Drawing<'_> {
             let Some((one, other)) = self.ends(link.a, link.b) else { continue };
             let path = self.line(one, other).path();
             let is_cut = link.cut_ab || link.cut_ba;
-            let is_drawn = one.sheet == other.sheet || self.options.is_bare;
+            let is_drawn = one.sheet == other.sheet;
 
             let (classes, hue) = if is_cut { ("link cut", Hue::Alarm) } else { ("link", Hue::Ink) };
             let control = if is_drawn { self.link_control(link) } else { Control::Pointer };
@@ -213,7 +213,6 @@ impl Drawing<'_> {
             || link.cut_ba
             || is_quiet_side
             || self.measures.is_triangle
-            || self.options.is_bare
             || self.packets_on(link).next().is_some()
         {
             Some((Style::Link, Hue::Grey))

@@ -145,7 +145,7 @@ impl Drawing<'_> {
             return;
         }
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
-        let mut is_timer_named = self.options.is_bare || self.options.section.names_roles;
+        let mut is_timer_named = self.options.section.names_roles;
 
         for (row, seat) in self.seated_rows() {
             let (view, text) = (&row.member, &self.painter.words.ring);
@@ -158,10 +158,7 @@ impl Drawing<'_> {
             }
 
             // a follower has the colour of its term, but a lesson may speak of the number
-            let term = if self.options.section.names_roles
-                || self.options.is_bare
-                || view.role != Role::Follower
-            {
+            let term = if self.options.section.names_roles || view.role != Role::Follower {
                 self.term(view)
             } else {
                 Text::default()

@@ -159,8 +159,7 @@ impl Drawing<'_> {
                 packet.id,
             )
         });
-        let is_crowd =
-            self.layout.seats.len() > CROWD || all.len() > 2 * CROWD || self.options.is_bare;
+        let is_crowd = self.layout.seats.len() > CROWD || all.len() > 2 * CROWD;
         let connection = |it: &PacketView| (it.from, it.to, it.class == Class::Snapshot);
         let mut worded: Vec<(&PacketView, Intent)> = Vec::new();
         for (packet, intent) in all {

@@ -90,7 +90,7 @@ pub fn draw(
 
     // only the rows can choose an index
     let source = &Source { choice: &Choice { at: None, ..source.choice.clone() }, ..*source };
-    let measures = Measures::new(&hints, source.frame, options.is_bare);
+    let measures = Measures::new(&hints, source.frame);
     let rows = if measures.is_triangle {
         Rows::read_figure(source, measures.capacity, disks)
     } else {
@@ -113,7 +113,7 @@ fn scene(
 ) -> Scene {
     let world = source.timeline.world();
     let has_request = world.clients().next().is_some() || !rows.keys.is_empty();
-    let is_bare = options.is_bare || hints.omitted.log && hints.omitted.store;
+    let is_bare = hints.omitted.log && hints.omitted.store;
     let has_cards = has_request && !is_bare;
     let layout = if measures.is_triangle { Layout::triangle } else { Layout::new };
     let drawing = Drawing {

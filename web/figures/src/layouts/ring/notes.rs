@@ -216,8 +216,7 @@ impl Drawing<'_> {
     fn tally(&self, scene: &mut Scene, space: &mut Room, seat: &Seat, boxed: TallyBox) {
         // without cards, the election is the subject. With them, a pre-vote may be tried again and again
         let is_subject = !self.has_cards && self.measures.is_wide;
-        let is_minor = self.options.is_bare
-            || boxed.tally.topic == Topic::PreVotes && self.layout.sheets.len() > 1;
+        let is_minor = boxed.tally.topic == Topic::PreVotes && self.layout.sheets.len() > 1;
         if is_minor && space.dock.is_some() {
             return;
         }

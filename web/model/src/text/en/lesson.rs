@@ -33,7 +33,6 @@ words! {
         step(number: usize, title: &str): "{number}: {title}";
         /// In a lecture hall and in a frame, on the button that shows the step’s paragraphs.
         text: "Text";
-        demo: "Try it in a small cluster";
         see: "See what happens";
         skip: "Skip";
         /// In an exercise, before the reader does anything.

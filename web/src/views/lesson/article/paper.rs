@@ -11,15 +11,15 @@ use crate::{
     ui::translatable,
     views::{
         figure::FigurePainter,
-        pictures::{player::markup, spotlight, stage::other_ring},
+        pictures::{player::markup, spotlight},
     },
 };
 use account::cluster;
 use engine::{
-    lab::lesson::{Demo, Goal, Lesson, Predict, play},
+    lab::lesson::{Goal, Predict},
     sim::MomentId,
 };
-use figures::{options::Options, read::disks::Disks, scene::Theme};
+use figures::scene::Theme;
 use model::{
     present::{figure::FigurePlan, highlight::Highlight},
     state::{
@@ -86,11 +86,9 @@ pub fn Paper(PaperProps { words, session, below_figure }: &PaperProps) -> Html {
         let question = answers.len();
         answers.extend(step.goal.as_ref().map(|goal| solution(words, goal)));
 
-        let demo = step.demo.as_ref().filter(|_| room > 0);
-        let demo = demo.map(|script| small_cluster(words, &session.lesson, script, &mut room));
         room = room.saturating_sub(state.map_or(0, |it| it.lab.timeline().head()));
         let more = below_figure.emit((untouched.step, untouched.side));
-        let below_figure = html! { <>{ outcomes }{ more }{ demo }</> };
+        let below_figure = html! { <>{ outcomes }{ more }</> };
         let medium = Medium::Paper { question, task: answers.len(), below_figure };
         sections.push(html! { <Section {words} {untouched} {plan} {figure} {width} {medium} on={Callback::noop()} /> });
     }
@@ -150,24 +148,6 @@ pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<String> 
 
     // `markup` escapes every word, and a lesson may come from a stranger
     Some(markup(&scene, state.file_session()?.title()))
-}
-
-fn small_cluster(words: Words, lesson: &Lesson, script: &Demo, room: &mut MomentId) -> Html {
-    let timeline = play::demo(lesson, script);
-    *room = room.saturating_sub(timeline.head());
-
-    let frame = cluster::frame(&timeline);
-    let (size, options) = (
-        (size::width(WINDOW_WIDTH), STAGE_HEIGHT),
-        Options::new(words.pictures(), Theme::estimated()),
-    );
-    let ring = other_ring(&timeline, &frame, size, &options, &mut Disks::default());
-    html! {
-        <figure class="figure">
-            { Html::from_html_unchecked(markup(&ring, words.stage.title).into()) }
-            <figcaption>{ still(&script.caption) }</figcaption>
-        </figure>
-    }
 }
 
 fn answer(

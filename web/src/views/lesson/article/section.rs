@@ -2,7 +2,6 @@
 
 use super::{
     super::{
-        demo::Demo,
         pieces::{advice, real_life},
         prose::Prose,
         question::{self, question},
@@ -132,25 +131,16 @@ fn live(props: &SectionProps, session: &LessonSession, prose: &Prose, on: &Callb
         }
         Some(_) | None => prompt,
     };
-    let demo = step.demo.clone().map(|script| {
-        let caption = prose.paragraph(&script.caption);
-        html! {
-            <figure class="small-cluster"><Demo words={*words} lesson={session.lesson.clone()} {script} /><figcaption>{ caption }</figcaption></figure>
-        }
-    });
 
     // A list that opens sends no message, but it has to find its anchor in this figure.
     let onclick = send(&props.on, Msg::Article(ArticleMsg::Use(session.figure_index())));
     html! {
-        <>
-            <div class="cluster" {onclick}>
-                { figure::on_screen(*words, plan, session, figure.as_ref(), *width, on) }
-                { question.unwrap_or_default() }
-                { work }
-                { figure.as_ref().map(|it| it.parts.alarms.clone()).unwrap_or_default() }
-            </div>
-            { demo.unwrap_or_default() }
-        </>
+        <div class="cluster" {onclick}>
+            { figure::on_screen(*words, plan, session, figure.as_ref(), *width, on) }
+            { question.unwrap_or_default() }
+            { work }
+            { figure.as_ref().map(|it| it.parts.alarms.clone()).unwrap_or_default() }
+        </div>
     }
 }
 

@@ -99,7 +99,7 @@ fn an_answer_never_shows_before_its_majority() {
 }
 
 #[test]
-fn a_lessons_film_plays_its_bet_and_ends() {
+fn a_lessons_film_plays_its_question_and_ends() {
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("exam.md".into(), format!("{EXAM}\n## The end\nTry it.\n").into()));
     let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));

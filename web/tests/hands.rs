@@ -513,18 +513,18 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
         "story=put.n2.4&hall",
     ] {
         let mut tab = Tab::open(address);
-        [LessonMsg::Bet(1), LessonMsg::See, LessonMsg::See]
+        [LessonMsg::Guess(1), LessonMsg::See, LessonMsg::See]
             .into_iter()
             .for_each(|msg| tab.lesson(msg));
         let seen = |tab: &Tab| {
             let guide = &tab.state.guide;
-            let bet =
-                guide.session().map(|it| (it.answers.bet, it.answers.correct_choices.clone()));
+            let question =
+                guide.session().map(|it| (it.answers.guess, it.answers.correct_choices.clone()));
             (
                 tab.state.place(),
                 tab.state.lab.timeline().digest(),
                 guide.story_cursor().map(|it| it.done),
-                bet,
+                question,
             )
         };
         tab.lesson(LessonMsg::Skip);

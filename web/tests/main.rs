@@ -1,7 +1,7 @@
 //! The tests of the views that need no browser: `cargo test --test web`.
 //!
 //! `rows`, `closeups` and `programs` check that pictures are whole and agree with the engine, and `proofs` that
-//! each bet ends with its subject lit. `headline` tries every action, and `panels` renders the tools as HTML.
+//! each question ends with its subject lit. `headline` tries every action, and `panels` renders the tools as HTML.
 //! `challenges` tries to cheat with the moves that the page offers, and `motion` times the messages at Auto speed.
 
 #[path = "../figures/tests/checks/mod.rs"]

@@ -1,4 +1,4 @@
-//! Every bet ends on the picture that proves it.
+//! Every question ends on the picture that proves it.
 
 use crate::{
     render::inspector,
@@ -48,7 +48,7 @@ use web::views::{
     figure::FigurePainter,
     pictures::{
         inside::view::{Heading, room},
-        spotlight::{self, Stage},
+        spotlight::{self, LitScene},
     },
     tools::{Panel, Subject},
 };
@@ -121,13 +121,14 @@ fn check_directions(state: &State) -> Result<(), String> {
         Quote::find(timeline, *speaker, part).ok_or(format!("{speaker} hasn't said {part}"))?;
     }
     let scene = scene(state).unwrap_or_default();
-    let stage = Stage { scene: &scene, world: timeline.world(), member: session.sight().member };
+    let stage =
+        LitScene { scene: &scene, world: timeline.world(), member: session.viewpoint().member };
     let missing =
         picture.lights.iter().find(|(member, label)| stage.labelled(*member, label).is_empty());
     missing.map_or(Ok(()), |light| Err(format!("no label {light:?}")))
 }
 
-/// Plays the open step's bet in real time, and checks that its decisive event isn't hurried past.
+/// Plays the open step's question in real time, and checks that its decisive event isn't hurried past.
 fn watch_result(tab: &mut Tab) -> Result<(), String> {
     const TICK_MS: f64 = 40.0;
     tab.lesson(LessonMsg::See);
@@ -174,7 +175,7 @@ const SAME_EVENT: Time = Time::from_ms(100);
 const LONGEST_MS: f64 = 15_000.0;
 const LONGEST_SOLUTION_MS: f64 = 50_000.0;
 
-/// Plays the open step's bet, and looks for its proof.
+/// Plays the open step's question, and looks for its proof.
 fn proof(tab: &mut Tab) -> Result<Proof, String> {
     watch_result(tab)?;
     let state = &tab.state;
@@ -193,7 +194,8 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     }
 
     let scene = scene(state).unwrap_or_default();
-    let stage = Stage { scene: &scene, world: timeline.world(), member: session.sight().member };
+    let stage =
+        LitScene { scene: &scene, world: timeline.world(), member: session.viewpoint().member };
     let elements = stage.about(clause);
     let glows: Vec<_> = scene.elements.iter().filter(|it| it.style == Style::Glow).collect();
     let is_lit = elements
@@ -290,7 +292,7 @@ pub fn open(address: &str) -> Tab {
 }
 
 #[test]
-fn every_bet_ends_with_its_subject_lit() {
+fn every_question_ends_with_its_subject_lit() {
     let mut counts = BTreeMap::new();
     let mut faults = Vec::new();
     let lessons = LESSONS.with(|course| course.lessons.clone());
@@ -305,9 +307,9 @@ fn every_bet_ends_with_its_subject_lit() {
             }
             let is_about_time =
                 NEW_LEADERS_LEASE.contains(&&*address) || address == UNRENEWED_LEASE;
-            let is_bet = step.predict.is_some() && !is_about_time;
+            let is_question = step.predict.is_some() && !is_about_time;
             let found = check_directions(&tab.state)
-                .and_then(|()| is_bet.then(|| proof(&mut tab)).transpose());
+                .and_then(|()| is_question.then(|| proof(&mut tab)).transpose());
             if step.goal.is_some() {
                 let shown = watch_solution(&mut tab).and_then(|()| check_directions(&tab.state));
                 faults.extend(shown.err().map(|fault| format!("{address}, solved: {fault}")));
@@ -345,7 +347,7 @@ fn the_first_lessons_pictures_name_no_data_structure() {
     assert_eq!(names("lesson=16-lease-ttl.2"), ["heap"]);
 }
 
-/// Returns the events on the axis of a bet that has played.
+/// Returns the events on the axis of a question that has played.
 fn milestones(state: &State) -> Vec<(Time, Milestone)> {
     let session = state.guide.session().expect("a lesson");
     let (plan, clause) = session.answers.plan.zip(session.proven()).expect("a result");
@@ -403,7 +405,7 @@ fn a_chart_of_leases_only_has_that_of_a_listed_key() {
 fn a_members_name_lights_its_circle_and_no_sentence_about_the_stores() {
     let tab = open("lesson=08-shouting.2");
     let scene = scene(&tab.state).expect("the ring");
-    let stage = Stage { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+    let stage = LitScene { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
 
     let lit = Vec::from_iter(stage.labelled(None, "n4").into_iter().map(|it| it.id.clone()));
     assert_eq!(lit, [ElementKind::Member.of(MachineId(4))]);
@@ -419,7 +421,8 @@ fn a_dropped_entry_leaves_a_trace() {
         let mut tab = open(address);
         assert_eq!(watch_result(&mut tab), Ok(()));
         let scene = scene(&tab.state).expect("the rows");
-        let stage = Stage { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+        let stage =
+            LitScene { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
         let traces = stage.labelled(None, "dropped");
         assert!(stage.labelled(None, entry).iter().any(|it| traces.contains(it)), "{address}");
     }
@@ -441,13 +444,14 @@ fn a_result_is_drawn_with_its_reason() {
         let mut tab = open(address);
         assert_eq!(watch_result(&mut tab), Ok(()));
         let scene = scene(&tab.state).expect("a scene");
-        let stage = Stage { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+        let stage =
+            LitScene { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
         assert!(!stage.labelled(None, label).is_empty(), "{address}");
     }
 }
 
 #[test]
-fn a_teachers_bet_stops_where_its_answer_has_come_true() {
+fn a_teachers_question_stops_where_its_answer_has_come_true() {
     let stop = |answer: &str| {
         let text = format!(
             "---\ntitle: A\nminutes: 1\ncluster: 3 --seed=7\n---\n## A\nlab: run until leader; run 1s; put pet cat; crash n1\n\

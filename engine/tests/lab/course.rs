@@ -1,4 +1,4 @@
-//! The course as a whole: its topics, its bets, its old addresses, and the class that's made of its steps.
+//! The course as a whole: its topics, its questions, its old addresses, and the class that's made of its steps.
 
 use super::lessons::lessons;
 use engine::lab::lesson::{
@@ -71,36 +71,40 @@ fn every_third_step_of_the_core_has_something_to_do() {
     assert_eq!(idle, [""; 0]);
 }
 
-/// Returns the percentage of bets that a student wins who picks one of the answers with the highest score, at random.
-fn share(bets: &[&Predict], score: impl Fn(&Choice) -> i64) -> usize {
-    let wins = bets.iter().map(|bet| {
-        let best = bet.choices.iter().map(&score).max();
-        let picks: Vec<&Choice> = bet.choices.iter().filter(|it| Some(score(it)) == best).collect();
+/// Returns the percentage of questions that a student wins who picks one of the answers with the highest score, at random.
+fn share(questions: &[&Predict], score: impl Fn(&Choice) -> i64) -> usize {
+    let wins = questions.iter().map(|question| {
+        let best = question.choices.iter().map(&score).max();
+        let picks: Vec<&Choice> =
+            question.choices.iter().filter(|it| Some(score(it)) == best).collect();
         1200 * picks.iter().filter(|it| it.right).count() / picks.len()
     });
-    wins.sum::<usize>().div_ceil(12 * bets.len())
+    wins.sum::<usize>().div_ceil(12 * questions.len())
 }
 
 #[test]
-fn few_bets_can_be_guessed_from_the_length_or_form_of_the_answers() {
+fn few_questions_can_be_guessed_from_the_length_or_form_of_the_answers() {
     for language in LANGUAGES {
         let all = written(language);
-        let bets: Vec<&Predict> =
+        let questions: Vec<&Predict> =
             all.iter().flat_map(|it| &it.steps).flat_map(|it| &it.predict).collect();
         let shares = [
-            share(&bets, |it| -(it.length() as i64)),
-            share(&bets, |it| it.length() as i64),
-            share(&bets, |it| i64::from(!it.has_reason())),
+            share(&questions, |it| -(it.length() as i64)),
+            share(&questions, |it| it.length() as i64),
+            share(&questions, |it| i64::from(!it.has_reason())),
         ];
         println!(
-            "{language}: {} bets; shortest, longest, without a reason: {shares:?}",
-            bets.len()
+            "{language}: {} questions; shortest, longest, without a reason: {shares:?}",
+            questions.len()
         );
-        assert!(bets.len() >= 100 && shares.iter().all(|it| *it <= 45), "{language}: {shares:?}");
+        assert!(
+            questions.len() >= 100 && shares.iter().all(|it| *it <= 45),
+            "{language}: {shares:?}"
+        );
     }
 }
 
-/// Returns what stored work and links depend on: the commands, and the clauses of the bet.
+/// Returns what stored work and links depend on: the commands, and the clauses of the question.
 fn task(step: &Step) -> Vec<String> {
     let choices = step.predict.iter().flat_map(|it| &it.choices).map(|it| it.clause.to_string());
     step.whole().cloned().chain(choices).collect()
@@ -159,7 +163,7 @@ fn changed_steps(kept: &str) -> (usize, Vec<String>) {
     (count, changed)
 }
 
-/// The steps that got pets, a new bet or a task for the mouse after 640cb80e.
+/// The steps that got pets, a new question or a task for the mouse after 640cb80e.
 const REWRITTEN: [(&str, &[usize]); 7] = [
     ("01-three-machines", &[4]),
     ("05-compacted", &[3, 4, 5]),
@@ -171,7 +175,7 @@ const REWRITTEN: [(&str, &[usize]); 7] = [
 ];
 
 #[test]
-fn every_released_step_has_its_address_its_commands_and_its_bet() {
+fn every_released_step_has_its_address_its_commands_and_its_question() {
     let rewritten = Vec::from_iter(
         REWRITTEN
             .iter()

@@ -55,9 +55,9 @@ fn form(txn: &TxnRequest) -> String {
     )
 }
 
-/// Returns the transactions of a step's commands, its bet and its solution.
+/// Returns the transactions of a step's commands, its question and its solution.
 fn transactions(step: &Step) -> Vec<TxnRequest> {
-    let then = step.predict.iter().flat_map(|bet| &bet.then);
+    let then = step.predict.iter().flat_map(|question| &question.then);
     let solution = step.goal.iter().flat_map(|goal| &goal.solution);
     let requests = step.lab.iter().chain(then).chain(solution).filter_map(|line| {
         let command = script::parse(line).expect("a lesson's line parses")?;

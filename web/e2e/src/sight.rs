@@ -3,7 +3,7 @@
 use crate::{Browser, Viewport, browser::Answer};
 
 /// A projector, and the smallest type that can be read from the last row.
-pub const HALL: (Viewport, u32) = (Viewport { width: 1920, height: 1080, mobile: false }, 28);
+pub const PROJECTOR: (Viewport, u32) = (Viewport { width: 1920, height: 1080, mobile: false }, 28);
 /// The smallest type anywhere else.
 pub const LEAST: u32 = 12;
 

@@ -24,7 +24,7 @@ use model::state::{
     lab::{Lab, memory, terminal::scrollback::FIRST},
     msg::Msg,
     ui::{
-        Dialog, Sight,
+        Dialog, Viewpoint,
         level::Level,
         notice::{Noticed, Refusal},
     },
@@ -53,7 +53,9 @@ impl App {
         state.take_run(timeline, None);
         state.lab.play();
         state.ui.dialog = None;
-        state.ui.choose(Sight { level: Level::Part(Part::KeyIndex), member: Some(MachineId(1)) });
+        state
+            .ui
+            .choose(Viewpoint { level: Level::Part(Part::KeyIndex), member: Some(MachineId(1)) });
         state.ui.inform(Noticed::Began);
     }
 }

@@ -72,7 +72,7 @@ pub fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> Vec<EventListen
     all
 }
 
-/// Marks whether the visitor is using the pointer. In the hall, one that was left at the edge mustn't keep the menus open.
+/// Marks whether the visitor is using the pointer. In a presentation, one that was left at the edge mustn't keep the menus open.
 fn pointing(name: &'static str, is_pointing: bool) -> EventListener {
     EventListener::new(&dom::window(), name, move |_| {
         let root = dom::document().document_element();

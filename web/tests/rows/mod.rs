@@ -34,7 +34,7 @@ use model::{
 };
 use web::views::pictures::stage::{summary, tables};
 
-/// The room for the picture at 1366×657 and 1440×900, beside a lesson, at 1024×768, in the hall, and on a phone.
+/// The room for the picture at 1366×657 and 1440×900, beside a lesson, at 1024×768, in a presentation, and on a phone.
 const ROOMS: [(i32, i32); 8] = [
     (994, 558),
     (1042, 736),
@@ -261,7 +261,7 @@ fn the_write_that_a_new_cluster_has_lost_is_still_in_the_old_members_logs() {
     let lesson = read("24", include_str!("../../../static/lessons/en/24-the-last-copy.md"))
         .expect("a lesson");
     let mut timeline = play::at(&lesson, 1);
-    for line in lesson.steps[1].predict.iter().flat_map(|bet| &bet.then) {
+    for line in lesson.steps[1].predict.iter().flat_map(|question| &question.then) {
         play::run(&mut timeline, line);
     }
     let (rows, scene) = Viewer::default().look(&Lab::paused(timeline));

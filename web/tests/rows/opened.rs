@@ -33,7 +33,7 @@ use model::{
 };
 use std::collections::BTreeSet;
 
-/// The room for the picture at 1440×900, 1366×657 and 1024×768, on a phone, and on a slide below a headline and below a bet.
+/// The room for the picture at 1440×900, 1366×657 and 1024×768, on a phone, and on a slide below a headline and below a question.
 pub(super) const ROOMS: [(i32, i32); 6] =
     [(1042, 736), (994, 558), (696, 604), (382, 432), (814, 410), (814, 330)];
 const N1: MachineId = MachineId(1);

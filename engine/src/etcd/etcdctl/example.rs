@@ -34,7 +34,7 @@ impl Recipe {
     }
 }
 
-/// A version of a recipe. The names don't tell which one is wrong, so that you can bet on it.
+/// A version of a recipe. The names don't tell which one is wrong, so that you can guess.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Side {
     A,

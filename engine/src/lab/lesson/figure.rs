@@ -206,7 +206,7 @@ pub enum Playback {
     All,
     /// Earlier actions only set the scene, and a wait at the start is skipped.
     LastAction,
-    /// In a presentation, a bet's result waits for the remote after each of its steps.
+    /// In a presentation, a question's result waits for the remote after each of its steps.
     StepByStep,
 }
 

@@ -156,11 +156,11 @@ pub struct Step {
     pub lab: Vec<String>,
     /// The figure with which the step opens.
     pub figure: Figure,
-    /// The figure of its bet's result or its task's solution. It has no knob.
+    /// The figure of its question's result or its task's solution. It has no knob.
     pub result: Figure,
     /// The figures that follow its own.
     pub side_figures: Vec<SideFigure>,
-    /// The steps of a story that the member's map shows before and after the bet, by the names of their kinds.
+    /// The steps of a story that the member's map shows before and after the question, by the names of their kinds.
     pub story_steps: [Option<String>; 2],
     /// The member whose story that is, if `show:` names one.
     pub story_member: Option<MachineId>,

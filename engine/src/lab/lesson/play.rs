@@ -123,7 +123,7 @@ impl Step {
         self.lab.iter().chain(then).chain(solution)
     }
 
-    /// Returns the story and its step that the map shows, before the bet or after it.
+    /// Returns the story and its step that the map shows, before the question or after it.
     pub fn story(&self, timeline: &Timeline, is_after: bool) -> Option<(Story, usize)> {
         let name = self.story_steps[usize::from(is_after)].as_ref()?;
         Story::with_step(timeline, name, self.story_member)

@@ -255,7 +255,7 @@ fn for_readers(step: &Step) -> Vec<&Paragraph> {
     step.paragraphs().filter(|it| !advice.contains(it)).collect()
 }
 
-/// Returns true if the step's bet runs all these commands. Its answers then check the outcome.
+/// Returns true if the step's question runs all these commands. Its answers then check the outcome.
 fn is_played(step: &Step, codes: &[&str]) -> bool {
     let then = step.predict.as_ref().map(|it| it.then.join(" ; ")).unwrap_or_default();
     commands(codes).all(|code| format!(" {then} ").contains(&format!(" {code} ")))

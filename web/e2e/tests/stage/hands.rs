@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     hand::{Hand, thing},
     lab::{READY, led, run},
-    sight::{HALL, LEAST},
+    sight::{LEAST, PROJECTOR},
     visitor::arrive,
     words::EN,
 };
@@ -317,8 +317,8 @@ async fn a_drag_that_is_cancelled_or_loses_its_target_does_nothing() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn a_line_across_the_ring_in_the_hall_is_a_detour() -> Answer {
-    let (_site, browser) = arrive(HALL.0, "#lesson=11-one-bit.3&hall").await?;
+async fn a_line_across_the_ring_in_a_presentation_is_a_detour() -> Answer {
+    let (_site, browser) = arrive(PROJECTOR.0, "#lesson=11-one-bit.3&hall").await?;
     browser.sees(".lesson h2", "").await?;
     let [_, top] = browser.resting_place(&thing("n1/Member"), "").await?;
     let [_, lower] = browser.resting_place(&thing("n2/Member"), "").await?;

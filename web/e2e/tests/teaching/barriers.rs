@@ -100,7 +100,7 @@ async fn screen_readers_hear_of_elections_at_a_calm_pace() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_screen_reader_hears_a_question_and_its_result_and_the_focus_reaches_the_answers()
 -> Answer {
-    const SPOKEN: &str = "[role=status].spoken-bet";
+    const SPOKEN: &str = "[role=status].spoken-result";
     let (_site, browser) = arrive(Viewport::LAPTOP, "#lesson=build-etcd.2&embed").await?;
     browser.sees(".play-trouble", "").await?;
     assert_eq!(browser.eval(&format!("document.querySelector('{SPOKEN}').textContent")).await?, "");
@@ -127,7 +127,7 @@ async fn in_an_article_a_screen_reader_hears_the_run_and_the_result() -> Answer 
 
     browser.sees(".in-use figcaption[aria-live]", "n1").await?;
     browser
-        .sees(".in-use [role=status].spoken-bet", &EN.lesson.result("Dog, from the log"))
+        .sees(".in-use [role=status].spoken-result", &EN.lesson.result("Dog, from the log"))
         .await?;
     // the choices are closed now, and the keyboard goes on from the figure
     browser.assert_focus(".in-use .go").await

@@ -12,7 +12,7 @@ async fn in_a_frame_the_question_comes_after_the_trouble_that_you_cause() -> Ans
     browser.point_and_click(".play-trouble", "").await?;
     browser.point_and_click(".choice-row button", "Dog, from the log").await?;
     browser.point_and_click(".see", EN.lesson.see).await?;
-    browser.sees(".choice-row.bet.true", "on the disk too").await?;
+    browser.sees(".choice-row.guess.true", "on the disk too").await?;
     browser.assert_no_barriers("the first lesson").await?;
     browser.assert_quiet().await
 }

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     lab::{READY, led, run},
     level::{learn, share, show},
-    sight::HALL,
+    sight::PROJECTOR,
     story::{click, type_line},
     words::EN,
 };
@@ -45,7 +45,7 @@ async fn opened(site: &Site, address: &str) -> Answer<Browser> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.viewport(HALL.0).await?;
+    browser.viewport(PROJECTOR.0).await?;
     browser.prefers(Scheme::Light, true).await?;
     browser.open(&site.url).await?;
     learn(&browser, "teachers").await?;
@@ -55,27 +55,27 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
     let steps: usize = serde_json::from_value(steps)?;
     let place = "[[...document.querySelectorAll('.dot')].findIndex(it => it.ariaCurrent) + 1,
         !!document.querySelector('.lesson:has(.predict) .see'), !!document.querySelector('.choice-row.true')]";
-    let (mut seen, mut bets, mut results) = (vec![], vec![], vec![]);
+    let (mut seen, mut questions, mut results) = (vec![], vec![], vec![]);
     let mut moved = Vec::new();
     let first_picture = browser.eval(PICTURE).await?;
     for _ in 0..5 * steps {
         let now = browser.eval(place).await?;
-        let (step, is_bet, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
+        let (step, is_question, is_result): (usize, bool, bool) = serde_json::from_value(now)?;
 
-        assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+        assert_eq!(browser.faults(PROJECTOR.1).await?, [""; 0], "step {step}");
         moved.extend((browser.eval(PICTURE).await? != first_picture).then_some(step));
         seen.push(step);
-        bets.extend(is_bet.then_some(step));
+        questions.extend(is_question.then_some(step));
         results.extend(is_result.then_some(step));
         page_down(&browser).await?;
         if step == steps {
             break;
         }
     }
-    [&mut seen, &mut bets, &mut results, &mut moved].into_iter().for_each(Vec::dedup);
+    [&mut seen, &mut questions, &mut results, &mut moved].into_iter().for_each(Vec::dedup);
     assert_eq!(seen, (1..=steps).collect::<Vec<_>>());
     assert_eq!(moved, [0; 0], "the picture keeps its rectangle");
-    assert!(bets == results && bets.len() > 15, "{bets:?} and {results:?}");
+    assert!(questions == results && questions.len() > 15, "{questions:?} and {results:?}");
     // the recap comes before its pictures, and after the last question
     browser.press("PageUp").await?;
     browser.sees(".recap .learned", "majority").await?;
@@ -88,7 +88,7 @@ async fn a_remote_control_steps_through_the_lecture_and_shows_every_result() -> 
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_what_if_leaves_the_picture_of_a_slide_in_its_place() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
-    browser.viewport(HALL.0).await?;
+    browser.viewport(PROJECTOR.0).await?;
     browser.prefers(Scheme::Light, true).await?;
     for step in [2, 4, 8, 24] {
         browser.open("about:blank").await?;
@@ -100,7 +100,7 @@ async fn a_what_if_leaves_the_picture_of_a_slide_in_its_place() -> Answer {
         type_line(&browser, "get pet --endpoints=n2 --consistency=s").await?;
         browser.sees(".news", EN.play.what_if).await?;
         assert_eq!(browser.eval(PICTURE).await?, picture, "step {step}");
-        assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+        assert_eq!(browser.faults(PROJECTOR.1).await?, [""; 0], "step {step}");
     }
     browser.assert_quiet().await
 }

@@ -23,7 +23,7 @@ async fn opened(language: &str) -> Answer<(Site, Browser)> {
     Ok((site, browser))
 }
 
-/// Opens the page, takes the first lesson with its bets and its goal, uses the sandbox, and shares a link that opens the same
+/// Opens the page, takes the first lesson with its questions and its goal, uses the sandbox, and shares a link that opens the same
 /// step.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
@@ -111,7 +111,7 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
         browser.driver.enter_frame(0).await?;
         let next = "document.querySelector('.lesson nav .forward').disabled";
         assert_eq!(inside(&browser, next).await?, true);
-        // the first two play its bet and skip to the result
+        // the first two play its question and skip to the result
         for _ in 0..3 {
             browser
                 .driver
@@ -143,7 +143,7 @@ async fn a_step_can_be_embedded_in_another_page() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn an_embedded_lesson_of_your_own_has_its_picture_and_its_bet() -> Answer {
+async fn an_embedded_lesson_of_your_own_has_its_picture_and_its_question() -> Answer {
     let (_site, browser) = opened("en").await?;
     let lesson = Value::from(fs::read_to_string(e2e::root().join("static/teachers/template.md"))?);
     let drop = format!(

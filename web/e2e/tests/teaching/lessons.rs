@@ -63,7 +63,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
                 browser.press("Enter").await?;
                 browser.slide_to_end().await?;
                 browser.sees(&format!("{section} .choice-row.true p"), "").await?;
-                browser.sees(&format!("{section} .choice-row.bet p"), "").await?;
+                browser.sees(&format!("{section} .choice-row.guess p"), "").await?;
             }
             if there_is(&browser, &format!("{section} .goal")).await? {
                 browser.tab_to(&format!("{section} .goal button"), EN.lesson.solution).await?;
@@ -88,7 +88,7 @@ async fn every_lesson_is_read_by_keyboard_alone() -> Answer {
 /// After a guess, an article marks the answers at once, and the cluster shows what happens.
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_outcome_of_a_bet_plays_on_the_screen() -> Answer {
+async fn the_outcome_of_a_question_plays_on_the_screen() -> Answer {
     let (site, browser) = (Site::start(), Browser::start().await?);
     // a step keeps its picture, and no lanes open by themselves
     for (step, picture) in

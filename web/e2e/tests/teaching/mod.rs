@@ -1,4 +1,4 @@
-//! *Learn*, the lessons and the lecture hall.
+//! *Learn*, the lessons and presentation mode.
 
 mod article;
 mod barriers;
@@ -8,8 +8,8 @@ mod course;
 mod demo;
 mod export;
 mod first;
-mod hall;
 mod learn;
 mod lessons;
 mod place;
+mod presentation;
 mod visit;

@@ -3,7 +3,7 @@
 use e2e::{
     Browser, Viewport,
     browser::Answer,
-    sight::HALL,
+    sight::PROJECTOR,
     story::type_line,
     visitor::arrive,
     words::{EN, fixed_part},
@@ -57,22 +57,22 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
     Ok(())
 }
 
-async fn bet(browser: &Browser, number: usize, answer: &str) -> Answer {
+async fn guess(browser: &Browser, number: usize, answer: &str) -> Answer {
     let section = browser.scroll_to_section(number).await?;
     browser.point_and_click(&format!("{section} .choice-row > button"), answer).await?;
-    browser.sees(".in-use .choice-row.bet.true > *", answer).await
+    browser.sees(".in-use .choice-row.guess.true > *", answer).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() -> Answer {
+async fn the_first_lesson_keeps_its_questions_and_its_task_and_leads_to_the_second() -> Answer {
     let (_site, browser) = arrive(Viewport::LAPTOP, "").await?;
     browser.point_and_click(".to-learn", "").await?;
     browser.sees(".way-on", "Build etcd").await?;
     browser.point_and_click(".topic", "Writes").await?;
     browser.point_and_click(".banner button", EN.learn.start).await?;
-    bet(&browser, 2, "Once n1 and n2").await?;
-    bet(&browser, 3, "until you time out").await?;
+    guess(&browser, 2, "Once n1 and n2").await?;
+    guess(&browser, 3, "until you time out").await?;
     let task = browser.scroll_to_section(4).await?;
     browser.point_and_click(&format!("{task} .goal:not(.done) .prompt input"), "").await?;
     type_line(&browser, "restart n3").await?;
@@ -83,8 +83,8 @@ async fn the_first_lesson_keeps_its_bets_and_its_task_and_leads_to_the_second() 
     browser.sees(".goal li.done", "another machine").await?;
     type_line(&browser, " 7").await?;
     browser.sees(".goal.done", "").await?;
-    browser.sees(".choice-row.bet.true > *", "until you time out").await?;
-    bet(&browser, 5, "hands owl over").await?;
+    browser.sees(".choice-row.guess.true > *", "until you time out").await?;
+    guess(&browser, 5, "hands owl over").await?;
     browser.sees(".goal.done", "").await?;
     browser.point_and_click(".next-lesson", "").await?;
     browser.until("location.hash === '#lesson=07-taken-back.1'").await?;
@@ -100,9 +100,9 @@ async fn a_typed_command_shows_its_echo_and_its_answer_or_error_everywhere() -> 
         (Viewport::LAPTOP, "#inside=n2.wal"),
         (Viewport::LAPTOP, "#tool=clients"),
         (Viewport::LAPTOP, "#story=put.n2.3"),
-        (HALL.0, "#story=put.n2.3&hall"),
-        (HALL.0, "#lesson=class.3&hall"),
-        (HALL.0, "#lesson=class.4&hall"),
+        (PROJECTOR.0, "#story=put.n2.3&hall"),
+        (PROJECTOR.0, "#lesson=class.3&hall"),
+        (PROJECTOR.0, "#lesson=class.4&hall"),
     ] {
         let (_site, browser) = arrive(viewport, address).await?;
         browser.sees(".off-cluster", "").await?;

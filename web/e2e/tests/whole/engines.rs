@@ -1,6 +1,6 @@
 //! The page in Firefox and in WebKitGTK: the first screen, one story, a GIF, and the same digests as natively.
 
-use e2e::{Browser, Engine, Site, browser::Answer, hand::thing, lab, sight::HALL, story};
+use e2e::{Browser, Engine, Site, browser::Answer, hand::thing, lab, sight::PROJECTOR, story};
 use serde_json::Value;
 use std::{fs, time::Duration};
 
@@ -35,7 +35,7 @@ async fn scenarios_have_the_same_digests_in_chromium() -> Answer {
 #[ignore = "needs dist/ and WebKitGTK: cargo xtask test"]
 async fn drags_hit_their_target_on_a_projector_in_webkitgtk() -> Answer {
     let (site, browser) = (Site::heard(), Browser::start_engine(Engine::WebKit).await?);
-    browser.viewport(HALL.0).await?;
+    browser.viewport(PROJECTOR.0).await?;
     lab::lead(&browser, &site, 5, 7).await?;
     assert_eq!(browser.eval("`${innerWidth}×${innerHeight}`").await?, "1920×1080");
     lab::run(&browser, "put a 1; partition n1 n2 | n3 n4 n5").await?;
@@ -65,7 +65,7 @@ async fn a_window_that_is_resized_twice_in_a_row_has_the_second_size_in_webkitgt
     let browser = Browser::start_engine(Engine::WebKit).await?;
     for _ in 0..50 {
         browser.viewport(e2e::Viewport::DESKTOP).await?;
-        browser.viewport(HALL.0).await?;
+        browser.viewport(PROJECTOR.0).await?;
         browser.until("innerWidth === 1920 && innerHeight === 1080").await?;
     }
     Ok(())

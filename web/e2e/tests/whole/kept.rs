@@ -272,7 +272,7 @@ async fn everything_that_288e8e1d_stored_comes_back() -> Answer {
     assert_edited_demo(&browser).await?;
 
     browser.eval("location.hash = 'lesson=32-etcd-is-down.3'").await?;
-    browser.sees(".choice-row.bet > *", "").await?;
+    browser.sees(".choice-row.guess > *", "").await?;
     browser.sees(".choice-row.true > *", "An error, after a long wait.").await?;
     browser.eval("location.hash = 'lesson=32-etcd-is-down.4'").await?;
     browser.sees(".goal.done .win", "1 move").await?;
@@ -296,7 +296,7 @@ async fn everything_that_1891b249_stored_comes_back() -> Answer {
     assert_edited_demo(&browser).await?;
 
     browser.eval("location.hash = 'lesson=32-etcd-is-down.3'").await?;
-    browser.sees(".choice-row.bet > *", "no such Pod").await?;
+    browser.sees(".choice-row.guess > *", "no such Pod").await?;
     browser.eval("location.hash = 'lesson=07-taken-back.4'").await?;
     browser.sees(".goal.done .win", "3 moves").await?;
 

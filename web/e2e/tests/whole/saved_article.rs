@@ -167,9 +167,9 @@ async fn every_question_that_you_answer_early_counts() -> Answer {
     browser.until(READY).await?;
 
     for (section, choice) in &presses[1..] {
-        browser.until(&format!("{}[{choice}].matches('.bet')", row(*section))).await?;
+        browser.until(&format!("{}[{choice}].matches('.guess')", row(*section))).await?;
     }
-    browser.assert_in_sight("[data-section='5'] .choice-row.bet > *", "").await?;
+    browser.assert_in_sight("[data-section='5'] .choice-row.guess > *", "").await?;
     browser.assert_quiet().await
 }
 

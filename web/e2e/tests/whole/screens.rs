@@ -1,7 +1,7 @@
 //! Every screen is whole: no text on text, no text that's cut, no picture that needs scrolling, and no type that's too small.
 //! With `SHOTS`, each screen is saved in `target/shots`.
 //!
-//! The full sweep looks at each screen in five windows and in the hall, with and without Inter. In
+//! The full sweep looks at each screen in five windows and in a presentation, with and without Inter. In
 //! the sample, they take turns, so each screen is still seen in each language.
 
 use e2e::{
@@ -10,7 +10,7 @@ use e2e::{
     course::written,
     lab::{READY, clear_terminal, run},
     level::{PARTS, TOOLS, learn, tap, up, why},
-    sight::{DRAWN, HALL, LEAST},
+    sight::{DRAWN, LEAST, PROJECTOR},
 };
 use serde_json::Value;
 
@@ -43,21 +43,21 @@ const TYPEFACES: [&str; 2] = ["Inter", "DejaVu Sans"];
 struct Inspection {
     browser: Browser,
     _site: Site,
-    /// What every address ends with: the language, and the hall.
+    /// What every address ends with: the language, and presentation mode.
     rest: String,
     sizes: Vec<(Viewport, u32)>,
-    is_hall: bool,
+    is_presenting: bool,
     /// Counts the screens, to choose their sizes in the sample.
     turn: usize,
     found: Vec<String>,
 }
 
 impl Inspection {
-    async fn start(language: &str, is_hall: bool) -> Answer<Inspection> {
+    async fn start(language: &str, is_presenting: bool) -> Answer<Inspection> {
         let (site, browser) = (Site::start(), Browser::start().await?);
-        let rest = format!("lang={language}{}", if is_hall { "&hall" } else { "" });
+        let rest = format!("lang={language}{}", if is_presenting { "&hall" } else { "" });
         let window = |(width, height)| (Viewport { width, height, mobile: false }, LEAST);
-        let sizes = if is_hall { vec![HALL] } else { WINDOWS.map(window).to_vec() };
+        let sizes = if is_presenting { vec![PROJECTOR] } else { WINDOWS.map(window).to_vec() };
         browser.prefers(Scheme::Light, true).await?;
         browser.viewport(sizes[0].0).await?;
         browser.open(&format!("{}#{rest}", site.url)).await?;
@@ -67,7 +67,7 @@ impl Inspection {
 
         // the two languages see a screen in different sizes
         let turn = if language == "en" { 0 } else { WINDOWS.len() / 2 };
-        Ok(Inspection { browser, _site: site, rest, sizes, is_hall, turn, found: Vec::new() })
+        Ok(Inspection { browser, _site: site, rest, sizes, is_presenting, turn, found: Vec::new() })
     }
 
     /// Goes to an address, and waits until an expression is true.
@@ -111,9 +111,9 @@ impl Inspection {
     async fn lessons(&mut self, language: &str) -> Answer {
         for (index, lesson) in written(language).iter().enumerate() {
             for step in 1..=lesson.steps {
-                // the hall has a test of its own, and takes its turn after the windows
-                let is_halls_turn = (index + step).is_multiple_of(WINDOWS.len() + 1);
-                if !sweep::is_full() && is_halls_turn != self.is_hall {
+                // presentation mode has a test of its own, and takes its turn after the windows
+                let is_slides_turn = (index + step).is_multiple_of(WINDOWS.len() + 1);
+                if !sweep::is_full() && is_slides_turn != self.is_presenting {
                     continue;
                 }
 
@@ -125,7 +125,7 @@ impl Inspection {
                 );
                 self.go(&address, &is_there).await?;
                 self.look(&address).await?;
-                if self.is_hall {
+                if self.is_presenting {
                     self.slide(&address).await?;
                 } else {
                     self.figure(&address).await?;
@@ -257,9 +257,9 @@ impl Inspection {
         Ok(())
     }
 
-    /// Opens each dialog, and *Learn*. The hall has no menus that lead to them.
+    /// Opens each dialog, and *Learn*. A presentation has no menus that lead to them.
     async fn dialogs(&mut self) -> Answer {
-        if self.is_hall {
+        if self.is_presenting {
             return Ok(());
         }
         for name in DIALOGS {
@@ -288,15 +288,15 @@ impl Inspection {
     }
 }
 
-async fn inspect_views(language: &str, is_hall: bool) -> Answer {
-    let mut inspection = Inspection::start(language, is_hall).await?;
+async fn inspect_views(language: &str, is_presenting: bool) -> Answer {
+    let mut inspection = Inspection::start(language, is_presenting).await?;
     inspection.levels().await?;
     inspection.stories().await?;
     inspection.end().await
 }
 
-async fn inspect_lessons(language: &str, is_hall: bool) -> Answer {
-    let mut inspection = Inspection::start(language, is_hall).await?;
+async fn inspect_lessons(language: &str, is_presenting: bool) -> Answer {
+    let mut inspection = Inspection::start(language, is_presenting).await?;
     inspection.lessons(language).await?;
     inspection.end().await
 }
@@ -315,13 +315,13 @@ async fn every_view_is_whole_in_chinese() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_view_is_whole_in_an_english_hall() -> Answer {
+async fn every_view_is_whole_in_an_english_presentation() -> Answer {
     inspect_views("en", true).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_view_is_whole_in_a_chinese_hall() -> Answer {
+async fn every_view_is_whole_in_a_chinese_presentation() -> Answer {
     inspect_views("zh", true).await
 }
 
@@ -339,13 +339,13 @@ async fn every_lesson_is_whole_in_chinese() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_lesson_is_whole_in_an_english_hall() -> Answer {
+async fn every_lesson_is_whole_in_an_english_presentation() -> Answer {
     inspect_lessons("en", true).await
 }
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
-async fn every_lesson_is_whole_in_a_chinese_hall() -> Answer {
+async fn every_lesson_is_whole_in_a_chinese_presentation() -> Answer {
     inspect_lessons("zh", true).await
 }
 

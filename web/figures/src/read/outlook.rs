@@ -54,7 +54,7 @@ pub struct AxisOutlook {
 }
 
 impl Outlook {
-    /// Without `looks_ahead`, only the recording counts, so that a picture can't give a bet away.
+    /// Without `looks_ahead`, only the recording counts, so that a picture can't give an answer away.
     pub fn new(playhead: Playhead, looks_ahead: bool) -> Outlook {
         let recorded = playhead.nearby.of_action();
         let foreseen = if looks_ahead { playhead.nearby.foreseen() } else { &[] };

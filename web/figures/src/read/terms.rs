@@ -68,7 +68,7 @@ impl Exchange {
 
         let mut exchange = Exchange { subject: leader, ..Exchange::default() };
         exchange.read_probes(playhead, acted.max(elected));
-        // a bet on the winner ends once the others follow it, but its proof is the votes
+        // a question about the winner ends once the others follow it, but its proof is the votes
         let proves_winner = section.is_at_rest && matches!(section.proven, Some(Clause::Leader(_)));
         let is_repairing = !exchange.repairs.is_empty() && !proves_winner;
         exchange.read_appends(world);

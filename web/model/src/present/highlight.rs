@@ -29,7 +29,7 @@ impl Highlight<'_> {
         let session = state.guide.session()?;
         let proven = session.proven();
         Some(Highlight {
-            member: session.sight().member,
+            member: session.viewpoint().member,
             proven,
             is_old_entry: proven.is_some_and(|clause| {
                 matches!(clause, Clause::Figure { figure: Figure::Last, .. })

@@ -79,7 +79,7 @@ pub fn figure_of_step(session: &LessonSession, is_result: bool) -> Figure {
     let Figure { cast, without, .. } = session.figure_of(is_result);
     Figure {
         view: session.view_of(is_result).0,
-        member: session.sight().member,
+        member: session.viewpoint().member,
         cast: cast.clone(),
         without: without.clone(),
         ..Figure::default()

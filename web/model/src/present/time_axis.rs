@@ -4,7 +4,7 @@
 use crate::{
     explain::rule::Rule,
     present::tools::why::decision_of_clause,
-    state::{lab::Lab, lesson::bet::Plan},
+    state::{lab::Lab, lesson::question::Plan},
 };
 use account::steps::Step;
 use engine::{

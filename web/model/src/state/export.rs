@@ -66,7 +66,7 @@ impl State {
         }
     }
 
-    /// Returns a state of its own, at the last picture of a step. Its bet is still open.
+    /// Returns a state of its own, at the last picture of a step. Its question is still open.
     pub fn at_end_of_step(session: LessonSession) -> State {
         let mut state = State::off_screen();
         state.open_step(session, None);
@@ -151,7 +151,7 @@ impl Slideshow {
         state.lab = state.lab.beside(visitor.lab.timeline().clone());
         let mut cursor = StoryCursor::new(open.story.clone(), &state.lab);
         cursor.go(steps.start.saturating_sub(1), &mut state.lab);
-        state.ui.lead_to(cursor.sight());
+        state.ui.lead_to(cursor.viewpoint());
         let playhead = state.lab.clock.playhead(state.lab.timeline());
         state.guide = Guide::Story(Box::new(StorySession {
             plot: *plot,
@@ -159,7 +159,7 @@ impl Slideshow {
             stand_in: None,
             due_ms: None,
             detour: None,
-            back: Interrupted { guide: Guide::Visitor, lab: None, playhead, sight: None },
+            back: Interrupted { guide: Guide::Visitor, lab: None, playhead, viewpoint: None },
         }));
         Some(Slideshow { state, now_ms: 0.0, steps, lesson: None, presses_left: 0 })
     }
@@ -186,7 +186,7 @@ impl Slideshow {
         true
     }
 
-    /// Goes on within the step: through its story or its knob, to its bet's result, or to its solution. Returns false at its end.
+    /// Goes on within the step: through its story or its knob, to its question's result, or to its solution. Returns false at its end.
     pub fn continue_step(&mut self) -> bool {
         let Some(msg) = self.state.remote(true) else { return false };
         let has_more = |it: &LessonSession| it.can_walk(true) || it.position_beside(true).is_some();

@@ -23,7 +23,7 @@ use super::{
         cursor::StoryCursor,
         stories::{Plot, StandIn},
     },
-    ui::{Sight, panes::TerminalPane},
+    ui::{Viewpoint, panes::TerminalPane},
 };
 use engine::lab::insight::rehearsal::Setup;
 
@@ -48,7 +48,7 @@ pub enum Guide {
 /// The visitor's run and view, as they left them.
 pub struct Home {
     pub lab: Lab,
-    pub sight: Sight,
+    pub viewpoint: Viewpoint,
     pub terminal: TerminalPane,
 }
 
@@ -73,7 +73,7 @@ pub struct Interrupted {
     pub lab: Option<Lab>,
     pub playhead: Playhead,
     /// `None` for what that guide shows by itself.
-    pub sight: Option<Sight>,
+    pub viewpoint: Option<Viewpoint>,
 }
 
 impl Guide {

@@ -2,10 +2,10 @@
 
 use super::{
     State,
-    address::Venue,
+    address::Activity,
     guide::{Guide, Home},
     lab::{self, clock::playback::REAL_TIME},
-    ui::Sight,
+    ui::Viewpoint,
 };
 use engine::{
     lab::{
@@ -33,7 +33,7 @@ impl State {
         let guided = std::mem::replace(&mut self.lab, home.lab);
         self.runs.put_away(guided.close());
         self.lab.clock.playback.jump();
-        self.show_sight(Some(home.sight));
+        self.show_viewpoint(Some(home.viewpoint));
     }
 
     /// Ends whatever is in charge, takes the visitor's run off the stage, and leaves an empty lab there for the next guide.
@@ -44,18 +44,20 @@ impl State {
         self.ui.dialog = None;
         let empty = self.lab.beside(Timeline::new(lab::newest(1, 1)));
         let lab = std::mem::replace(&mut self.lab, empty);
-        Box::new(Home { lab, sight: self.ui.sight(), terminal: self.ui.terminal })
+        Box::new(Home { lab, viewpoint: self.ui.viewpoint(), terminal: self.ui.terminal })
     }
 
     /// Shows what the visitor had chosen, or else what the guide shows by itself.
-    pub(super) fn show_sight(&mut self, chosen: Option<Sight>) {
+    pub(super) fn show_viewpoint(&mut self, chosen: Option<Viewpoint>) {
         match (chosen, &self.guide) {
-            (Some(sight), _) => {
-                self.ui.lead_to(sight);
+            (Some(viewpoint), _) => {
+                self.ui.lead_to(viewpoint);
                 self.ui.is_chosen = true;
             }
-            (None, Guide::Visitor | Guide::Rehearsal { .. }) => self.ui.lead_to(Sight::default()),
-            (None, Guide::Story(session)) => self.ui.lead_to(session.cursor.sight()),
+            (None, Guide::Visitor | Guide::Rehearsal { .. }) => {
+                self.ui.lead_to(Viewpoint::default())
+            }
+            (None, Guide::Story(session)) => self.ui.lead_to(session.cursor.viewpoint()),
             (None, Guide::Lesson { session, .. }) => session.show(&mut self.ui),
         }
     }
@@ -72,14 +74,14 @@ impl State {
     /// Begins the rehearsal of an upgrade in a new cluster.
     pub(super) fn rehearse(&mut self, setup: Setup) {
         self.go_home();
-        self.visit.rehearsals.remove(&Venue::Rehearsal(setup).to_string());
+        self.visit.rehearsals.remove(&Activity::Rehearsal(setup).to_string());
         self.open_rehearsal(setup);
     }
 
     /// Opens a rehearsal as the visitor left it, or else at its beginning. It has no packets to watch, so it runs in real time.
     pub(super) fn open_rehearsal(&mut self, setup: Setup) {
         let home = self.leave_home();
-        let left = self.visit.rehearsals.get(&Venue::Rehearsal(setup).to_string());
+        let left = self.visit.rehearsals.get(&Activity::Rehearsal(setup).to_string());
         if !left.is_some_and(|bookmark| bookmark.open(&mut self.lab)) {
             for line in setup.lines() {
                 self.lab.run_to_end(&with_ids(self.lab.timeline().world(), &line));
@@ -91,6 +93,6 @@ impl State {
         self.runs.recognize(&mut self.lab, None);
         self.lab.keeping.id.take_if(|id| home.lab.keeping.id == Some(*id));
         self.guide = Guide::Rehearsal { setup, home };
-        self.show_sight(None);
+        self.show_viewpoint(None);
     }
 }

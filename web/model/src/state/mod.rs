@@ -277,7 +277,7 @@ impl State {
     /// Returns the chosen member or the lesson's. Without one, the map shows your client's member, and a panel shows the leader.
     fn likely_member(&self) -> Option<MachineId> {
         let world = self.lab.timeline().world();
-        let step = self.guide.session().map(|session| session.sight()).unwrap_or_default();
+        let step = self.guide.session().map(|session| session.viewpoint()).unwrap_or_default();
         let level = if self.ui.level == Level::Cluster { step.level } else { self.ui.level };
         let yours = world.client(TERMINAL).filter(|_| level == Level::Member).and_then(|client| {
             let waiting = client.requests.values().next_back().map(|request| request.member);

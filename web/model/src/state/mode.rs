@@ -171,7 +171,7 @@ impl State {
         let file = guide.below_story().session();
         let is_at_work =
             guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
-        // before that, a sentence about the run could give a bet or a solution away
+        // before that, a sentence about the run could give an answer or a solution away
         let last_action = recent_acts(self.lab.timeline()).next().map(|act| act.moment);
         // a picture may rest before its step's end, or still be playing
         let is_what_if = has_taken_over && self.lab.has_more_than_given();

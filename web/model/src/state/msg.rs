@@ -310,7 +310,7 @@ pub enum LessonMsg {
     Skip,
     /// Play the way to the goal once more, or skip to its end while it plays.
     Replay,
-    Bet(usize),
+    Guess(usize),
     /// Move the knob to the position with this index.
     Knob(usize),
     /// Show what the question is about, or skip to the end if it's being shown.

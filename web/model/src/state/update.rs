@@ -8,7 +8,7 @@ use super::{
     msg::{LessonMsg, Msg, StoryMsg},
     storage::{self, device::Shelf},
     ui::{
-        Dialog, Sight, Why,
+        Dialog, Viewpoint, Why,
         level::Level,
         notice::{Noticed, Source},
         panes::Width,
@@ -183,12 +183,12 @@ impl State {
     pub(super) fn show(&mut self, level: Level) {
         if level == Level::Cluster {
             self.without_story();
-            return self.ui.choose(Sight::default());
+            return self.ui.choose(Viewpoint::default());
         }
         self.hold();
         // the next level is about the same member
         let member = if self.ui.level.has_member() { self.member() } else { self.ui.member };
-        self.ui.choose(Sight { level, member });
+        self.ui.choose(Viewpoint { level, member });
     }
 
     /// Opens a member, or selects anything else.
@@ -285,7 +285,7 @@ impl State {
         {
             ui.options.choice.at = None;
         } else if is_article && ui.is_chosen {
-            self.show_sight(None);
+            self.show_viewpoint(None);
         } else if is_article {
             self.change_lesson(LessonMsg::Leave);
         } else if has_editor && self.guide.detour().is_some() {

@@ -176,7 +176,7 @@ fn a_new_cluster_keeps_your_run_and_not_the_untouched_example() {
 }
 
 #[test]
-fn an_example_waits_for_the_remote_in_a_hall_and_in_a_frame() {
+fn an_example_waits_for_the_remote_in_a_presentation_and_in_a_frame() {
     for address in EXAMPLES.iter().flat_map(|it| [format!("{it}&hall"), format!("{it}&embed")]) {
         let mut tab = Tab::open(&address);
         tab.wait(60_000.0);

@@ -168,7 +168,7 @@ fn a_stored_guess_at_any_step_of_the_last_releases_is_still_there() {
         let guess = tab.session().step().predict.as_ref().map(|_| 1);
         assert_eq!(rights(tab.session().step()), rights(&released.lesson.steps[released.step]));
 
-        tab.lesson(guess.map_or(LessonMsg::Hint, LessonMsg::Bet));
+        tab.lesson(guess.map_or(LessonMsg::Hint, LessonMsg::Guess));
         tab.send(Msg::Remember);
         let name = format!("etcdscope-work-{}", released.address());
         let mut storage = tab.window.profile.storage.borrow_mut();
@@ -178,7 +178,7 @@ fn a_stored_guess_at_any_step_of_the_last_releases_is_still_there() {
         drop(storage);
 
         let answers = tab.beside(&address).session().answers.clone();
-        if (answers.bet, answers.hint) != (guess, guess.is_none()) {
+        if (answers.guess, answers.hint) != (guess, guess.is_none()) {
             lost.push(format!("{} {:x}", released.address(), released.checksum()));
         }
     }

@@ -32,7 +32,7 @@ use model::state::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Lessons with bets, tasks, close-ups, and stories of both kinds.
+/// Lessons with questions, tasks, close-ups, and stories of both kinds.
 const LESSONS: [&str; 5] = ["01-three-machines", "07-taken-back", "12-a-put", "class", "glossary"];
 const ADDRESSES: [&str; 10] = [
     "",
@@ -156,14 +156,14 @@ impl Visitor {
 
     /// Presses a button of the guide. In free play it's any guide's, as if it came late.
     fn way_on(&mut self) -> Msg {
-        use LessonMsg::{Again, Back, Bet, Go, Hint, Leave, On, See, Solve};
+        use LessonMsg::{Again, Back, Go, Guess, Hint, Leave, On, See, Solve};
         let lesson = Msg::Lesson(self.one(&[
             On,
             On,
             Back,
             Go(3),
             Again,
-            Bet(1),
+            Guess(1),
             See,
             See,
             Hint,
@@ -322,8 +322,8 @@ impl Visitor {
         let place = self.tab.state.place();
         if place.story.is_none() && !self.tab.address().contains("own") {
             let elsewhere = Tab::open(&self.tab.address()).state.place();
-            assert_eq!(elsewhere.venue, place.venue);
-            assert_eq!(elsewhere.sight.map(|it| it.level), place.sight.map(|it| it.level));
+            assert_eq!(elsewhere.activity, place.activity);
+            assert_eq!(elsewhere.viewpoint.map(|it| it.level), place.viewpoint.map(|it| it.level));
         }
     }
 

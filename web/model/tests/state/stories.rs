@@ -112,7 +112,7 @@ fn a_story_in_a_lesson_returns_to_the_step() {
 }
 
 #[test]
-fn a_request_in_the_hall_starts_the_clock_and_plays() {
+fn a_request_in_a_presentation_starts_the_clock_and_plays() {
     let mut tab = Tab::open("lesson=01-three-machines.3&hall");
     tab.type_line("get pet --endpoints=n1 --consistency=s");
     assert!(tab.state.is_playing());

@@ -320,7 +320,7 @@ fn the_first_sentences_of_a_visit_explain_their_words_and_agree_with_the_picture
 }
 
 #[test]
-fn a_bet_on_an_ok_shows_its_majority_although_an_earlier_request_got_one_too() {
+fn a_question_on_an_ok_shows_its_majority_although_an_earlier_request_got_one_too() {
     for address in ["lesson=build-etcd.4", "lesson=how-etcd-works.2"] {
         let mut tab = Tab::open(address);
         tab.wait(5000.0);

@@ -101,14 +101,14 @@ fn knob_sentence(session: &LessonSession) -> Option<String> {
     Some(plain(&session.position()?.sentence.as_ref()?.text))
 }
 
-/// Returns a bet's question, with its answer once that has been seen, or else the task.
+/// Returns a question, with its answer once that has been seen, or else the task.
 fn question_or_task(session: &LessonSession) -> Option<String> {
     let step = session.step();
     match &step.predict {
-        Some(bet) if session.is_undecided() => Some(plain(&bet.question)),
-        Some(bet) if !session.answers.is_solved => {
-            let answer = bet.choices.iter().find(|it| Some(&it.clause) == session.proven())?;
-            Some(format!("{} → {}", plain(&bet.question), plain(&answer.text)))
+        Some(question) if session.is_undecided() => Some(plain(&question.question)),
+        Some(question) if !session.answers.is_solved => {
+            let answer = question.choices.iter().find(|it| Some(&it.clause) == session.proven())?;
+            Some(format!("{} → {}", plain(&question.question), plain(&answer.text)))
         }
         Some(_) | None => step.goal.as_ref().map(|goal| plain(&goal.text)),
     }

@@ -16,7 +16,7 @@ use model::state::{State, ui::level::Level};
 
 pub const SLIDE_PIXELS: (u16, u16) = (1280, 720);
 
-/// The measures of a slide in the units of a scene, as in `static/styles/hall.css`. So a file has the
+/// The measures of a slide in the units of a scene, as in `static/styles/presentation.css`. So a file has the
 /// picture that the editor and the projector have.
 const WIDTH: i32 = 896;
 const HEIGHT: i32 = 504;

@@ -10,7 +10,7 @@ use engine::lab::lesson::course::LECTURE;
 use model::{
     present::search::MESSAGES,
     state::{
-        address::HALL,
+        address::PRESENTATION,
         learn::LearnMsg,
         msg::{LessonMsg, Msg},
         storage::progress::Progress,
@@ -68,7 +68,7 @@ pub(super) fn teachers(LearnProps { words, on, .. }: &LearnProps) -> Html {
         html! { <li><a href={paper_address(*words, name)} target="_blank" rel="noopener">{ card(title, about) }</a></li> }
     });
 
-    let lecture = format!("#lesson={LECTURE}{}&{HALL}", language::place(*words));
+    let lecture = format!("#lesson={LECTURE}{}&{PRESENTATION}", language::place(*words));
     let on = on.clone();
     let make_demo = move |_| {
         on.emit(Msg::Learn(LearnMsg::Play));

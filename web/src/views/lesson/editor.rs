@@ -197,10 +197,10 @@ fn Row(props: &RowProps) -> Html {
 fn card(props: &EditorProps, fold: Option<Html>) -> Html {
     let EditorProps { words, deck, open, members, member, on } = props;
     let (text, slide) = (&words.deck, &deck.slides[*open]);
-    let sight = slide.sight;
+    let viewpoint = slide.viewpoint;
 
     let views = views(*words)
-        .map(|(level, name)| (name.to_string(), level == sight.level, Msg::Show(level)));
+        .map(|(level, name)| (name.to_string(), level == viewpoint.level, Msg::Show(level)));
     let members = members
         .iter()
         .map(|id| (id.to_string(), Some(*id) == *member, Msg::Select(Selection::Member(*id))));
@@ -210,9 +210,9 @@ fn card(props: &EditorProps, fold: Option<Html>) -> Html {
             { field(Field::Notes, &slide.notes, props) }
             <p class="row">
                 { select(text.view, views.collect(), on) }
-                if sight.level.has_member() { { select(text.member, members.collect(), on) } }
+                if viewpoint.level.has_member() { { select(text.member, members.collect(), on) } }
                 <button class="replay" onclick={send(on, Msg::Lesson(LessonMsg::Again))}>{ icon::play() }{ text.play }</button>
-                if deck.slides.iter().any(|other| other.sight != sight) {
+                if deck.slides.iter().any(|other| other.viewpoint != viewpoint) {
                     <button class="link" onclick={send(on, Msg::Deck(DeckMsg::SameView))}>{ text.same_view }</button>
                 }
                 { fold }

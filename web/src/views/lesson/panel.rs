@@ -79,7 +79,7 @@ pub fn classes(state: &State) -> Vec<(&'static str, bool)> {
         ("subtitled", is_stepping(state, session) || session.walked().is_some() || is_revealed),
         ("revealed", is_revealed),
         ("recap", state.is_slide() && session.is_recap()),
-        // a bet's answer shares the strip with a quote or an axis of time
+        // a question's answer shares the strip with a quote or an axis of time
         (
             "has-evidence",
             phase != Phase::Guessing && (session.has_quotes() || session.has_time_axis()),
@@ -102,7 +102,7 @@ fn Panel(props: &PanelProps) -> Html {
         ),
         {
             let page = page.clone();
-            move |(_, is_bet, done, hint)| turned(&page, *is_bet, *done || *hint)
+            move |(_, is_question, done, hint)| turned(&page, *is_question, *done || *hint)
         },
     );
     let has_new_question = session.answers.has_played && session.phase() == Phase::Guessing;
@@ -138,7 +138,7 @@ fn Panel(props: &PanelProps) -> Html {
                 <div ref={page} class="lesson-text" tabindex="0" role="region" aria-label={session.title().to_string()}>
                     { ladder.as_ref().map_or_else(|| step_text(props), |ladder| challenge_text(props, ladder)) }
                 </div>
-                <p class="unseen spoken-bet" role="status">{ spoken_bet(*words, session) }</p>
+                <p class="unseen spoken-result" role="status">{ spoken_result(*words, session) }</p>
                 { term.as_ref().map(|(lesson, at)| meaning(*words, lesson, *at, on)).unwrap_or_default() }
             </div>
             if let Some(ladder) = ladder {
@@ -153,7 +153,7 @@ fn Panel(props: &PanelProps) -> Html {
 }
 
 /// The question while it's open, and then the right answer with its reason.
-fn spoken_bet(words: Words, session: &LessonSession) -> Option<String> {
+fn spoken_result(words: Words, session: &LessonSession) -> Option<String> {
     let predict = session.step().predict.as_ref()?;
     if session.phase() == Phase::BeforeTrouble {
         return None;
@@ -169,7 +169,7 @@ fn step_text(
     let predict =
         if session.phase() == Phase::BeforeTrouble { None } else { step.predict.as_ref() };
     let prose = &Prose::new(*words, on);
-    let guess = on.reform(|choice| Msg::Lesson(LessonMsg::Bet(choice)));
+    let guess = on.reform(|choice| Msg::Lesson(LessonMsg::Guess(choice)));
     // the text below the figure may give the answer away
     let text = if session.is_undecided() { session.paragraphs().0 } else { &step.text };
 
@@ -281,8 +281,8 @@ fn ways_on(PanelProps { words, session, is_presented, is_playing, on, .. }: &Pan
     let is_first = session.figure_index() == 0 && session.position_beside(false).is_none();
     let forward = if is_last && session.deck.is_some() {
         LessonMsg::Leave
-    } else if session.answers.bet.is_some() && session.is_undecided() {
-        // if you've placed a bet, you want to know how it ends
+    } else if session.answers.guess.is_some() && session.is_undecided() {
+        // if you've made a guess, you want to know how it ends
         LessonMsg::See
     } else {
         LessonMsg::On
@@ -330,15 +330,15 @@ fn ways_back(words: Words, on: &Callback<Msg>) -> Html {
 }
 
 /// Scrolls to the card that changed. Without one, a step has just opened, so its text scrolls to the top and gets the focus.
-fn turned(page: &NodeRef, is_bet: bool, is_goal: bool) {
+fn turned(page: &NodeRef, is_question: bool, is_goal: bool) {
     let Some(page) = page.cast::<HtmlElement>() else { return };
     if is_goal {
         reveal(".goal");
         reveal(".goal :is(.hint, .win)");
-    } else if is_bet {
+    } else if is_question {
         // as much as fits, and the most important last
         reveal(".predict");
-        reveal(".choice-row.bet");
+        reveal(".choice-row.guess");
         reveal(RIGHT_ANSWER);
     } else {
         page.set_scroll_top(0);

@@ -30,7 +30,7 @@ pub(super) fn question(
     // letters would clash with the programs' names, but in the lecture, choice A is about program A
     let is_numbered = session.shows(View::Programs) && session.lesson.name != LECTURE;
     let choices = predict.choices.iter().enumerate().map(|(at, choice)| {
-        let is_guess = session.answers.bet == Some(at);
+        let is_guess = session.answers.guess == Some(at);
         let came_true = marks.map(|it| it.get(at) == Some(&true));
         let verdict = came_true.map(|it| if it { "true" } else { "false" });
         let is_closed = came_true.is_some() || session.phase() == Phase::ShowingResult;
@@ -38,12 +38,12 @@ pub(super) fn question(
         // explain only the answers that came true and the one that the reader chose
         let has_reply = came_true.is_some_and(|it| it || is_guess);
         html! {
-            <li class={classes!("choice-row", is_guess.then_some("bet"), verdict)} style={format!("--number: {}", at + 1)}>
+            <li class={classes!("choice-row", is_guess.then_some("guess"), verdict)} style={format!("--number: {}", at + 1)}>
                 <button aria-pressed={is_guess.to_string()} disabled={is_closed || guess.is_none()} onclick={guess.map(|it| send(it, at))}>
                     if came_true == Some(true) { <i>{ icon::tick() }</i> } else if has_reply { <i>{ icon::cross() }</i> }
                     { still(&choice.text) }
                     if came_true == Some(true) { <small class="unseen">{ text.so }</small> }
-                    else if has_reply { <small>{ text.bet }</small> }
+                    else if has_reply { <small>{ text.guess }</small> }
                 </button>
                 if has_reply { { prose.paragraph(&choice.after) } }
             </li>

@@ -15,7 +15,7 @@
 //! Whatever is presented becomes a slide: a lesson's step, an example, or free play. Only a narrow
 //! window, an iframe and *Learn* keep their usual layout (`State::is_slide`).
 //!
-//! - `static/styles/hall.css` scales the slide to the window. It has a sentence, a picture, and a
+//! - `static/styles/presentation.css` scales the slide to the window. It has a sentence, a picture, and a
 //!   strip for a command or a question's answers. `static/styles/slide.css` adds the rules for a
 //!   lesson's step.
 //! - `web/model/src/present/last_command.rs` shortens the last command and its output for the

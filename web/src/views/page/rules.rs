@@ -16,9 +16,10 @@ use model::{
 use yew::prelude::*;
 
 fn has_usual_rules(view: &View) -> bool {
-    // fencing is up to a program, and in a lesson's bet its name would give the answer away
-    let is_bet = view.mode.step.has_question;
-    let mut off = view.frame.rules.off().filter(|rule| !(is_bet && *rule == Rule::LockFencing));
+    // fencing is up to a program, and in a lesson's question its name would give the answer away
+    let is_question = view.mode.step.has_question;
+    let mut off =
+        view.frame.rules.off().filter(|rule| !(is_question && *rule == Rule::LockFencing));
     off.next().is_none() && view.frame.reads == ReadMode::default()
 }
 

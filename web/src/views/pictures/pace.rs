@@ -18,7 +18,7 @@ use model::{
     state::{
         State,
         lab::Lab,
-        ui::{Sight, level::Level},
+        ui::{Viewpoint, level::Level},
     },
     text::Words,
 };
@@ -102,7 +102,7 @@ struct Place {
     /// That step brings back what the member had lost or missed.
     is_recovery: bool,
     size: (u32, u32),
-    sight: Sight,
+    viewpoint: Viewpoint,
     /// A story changes between the inside and the rows without leaving its member.
     is_inside: bool,
 }
@@ -119,14 +119,14 @@ impl Place {
             Pace::Begin
         } else if !is_same_run || self.moment < before.moment || self.done < before.done {
             Pace::Snap
-        } else if self.sight != before.sight || self.is_inside != before.is_inside {
+        } else if self.viewpoint != before.viewpoint || self.is_inside != before.is_inside {
             Pace::Unroll
         } else if self.is_recovery {
             Pace::Recovery
         } else if is_next_step && !is_running {
             Pace::Step
         } else if self.told.is_some()
-            && self.sight.level.part().is_some()
+            && self.viewpoint.level.part().is_some()
             && (is_running || self.moment > before.moment)
         {
             Pace::Beats
@@ -183,15 +183,15 @@ impl Pacer {
             } else {
                 ui.stage.size()
             },
-            sight: ui.sight(),
+            viewpoint: ui.viewpoint(),
             is_inside: scene.find(&ElementKind::Inner(Inner::Disk).shared()).is_some(),
         };
         let mut playing = Playing::on(screen, scene, lab);
         let Playing { timing, can_move, .. } = playing;
         if let Some((old, before)) = self.shown.take() {
-            if before.sight.level != place.sight.level {
+            if before.viewpoint.level != place.viewpoint.level {
                 self.previous = Some(old.scene.clone());
-                self.rolled_ms = [before.sight.level, ui.level]
+                self.rolled_ms = [before.viewpoint.level, ui.level]
                     .contains(&Level::Cluster)
                     .then_some(timing.real_ms);
             }

@@ -27,7 +27,7 @@ use model::{
 
 /// Puts a glow around each of those elements.
 pub fn add(words: Words, scene: &mut Scene, highlight: &Highlight, world: &World) {
-    let stage = Stage { scene, world, member: highlight.member };
+    let stage = LitScene { scene, world, member: highlight.member };
     let mut lit = highlight.proven.map_or(Vec::new(), |clause| stage.about(clause));
     // without a word, an old entry that is lit would look new
     let is_old = highlight.is_old_entry;
@@ -50,7 +50,7 @@ pub fn add(words: Words, scene: &mut Scene, highlight: &Highlight, world: &World
 
 /// Puts a glow around what a headline names.
 pub fn mark(words: Words, scene: &mut Scene, subjects: &[Subject], world: &World) {
-    let stage = Stage { scene, world, member: None };
+    let stage = LitScene { scene, world, member: None };
     let mut lit: Vec<&Element> =
         subjects.iter().flat_map(|subject| stage.named(*subject)).collect();
     // in a large store, your revision is blue already
@@ -130,14 +130,14 @@ fn note(scene: &Scene, element: &Element, text: &str) -> Option<Element> {
 }
 
 /// A scene, with what it shows.
-pub struct Stage<'a> {
+pub struct LitScene<'a> {
     pub scene: &'a Scene,
     pub world: &'a World,
     /// The member of a close-up, whose elements don't name it.
     pub member: Option<MachineId>,
 }
 
-impl<'a> Stage<'a> {
+impl<'a> LitScene<'a> {
     /// Returns the elements with this label, at one member or at any.
     pub fn labelled(&self, member: Option<MachineId>, label: &str) -> Vec<&'a Element> {
         // this only names members in passing

@@ -43,7 +43,7 @@ impl Trail {
                 is_command: false,
                 msg: Msg::Story(StoryMsg::Go(at)),
             });
-            // in a lesson, a later step may be the answer to a bet
+            // in a lesson, a later step may be the answer to a question
             let shown = if state.mode().step.is_open { open.done } else { usize::MAX };
             return Trail {
                 crumbs: crumbs.take(shown).collect(),

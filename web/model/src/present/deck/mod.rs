@@ -15,7 +15,7 @@ use crate::state::{
     lab::{Lab, stand_ins::StandIns},
     lesson::clip::MARGIN,
     msg::{GestureMsg, Msg},
-    ui::{Sight, level::Level, notice::Noticed},
+    ui::{Viewpoint, level::Level, notice::Noticed},
 };
 use account::{
     cluster,
@@ -111,7 +111,7 @@ fn with_wait(
     let mut steps = told_steps(&state.lab)?;
     steps.retain(|step| step.moment > start.0 && step.moment <= end.0);
     let mut lab = copy_of(&state.lab);
-    let mut wait = wait::slide(&mut lab, start.1, end, sight_of(state), caption);
+    let mut wait = wait::slide(&mut lab, start.1, end, viewpoint_of(state), caption);
     wait.is_shown = true;
 
     for mut slide in slides_of(state, &steps, &mut lab, caption) {
@@ -142,12 +142,12 @@ fn copy_of(original: &Lab) -> Lab {
 }
 
 /// Returns the view of a new slide.
-fn sight_of(state: &State) -> Sight {
+fn viewpoint_of(state: &State) -> Viewpoint {
     let level =
         if matches!(state.ui.level, Level::Tool(_)) { state.ui.overview } else { state.ui.level };
     // a slide that's added in the editor opens the member that it's about, unless you've chosen one
     let member = if state.is_editing() { state.ui.member } else { state.member() };
-    Sight { level, member: member.filter(|_| level.has_member()) }
+    Viewpoint { level, member: member.filter(|_| level.has_member()) }
 }
 
 /// Returns a slide for each step. Those that are an outcome are ticked.
@@ -157,7 +157,7 @@ fn slides_of(
     lab: &mut Lab,
     caption: &dyn Fn(Subject) -> String,
 ) -> Vec<Slide> {
-    let (run, sight) = (state.lab.timeline(), sight_of(state));
+    let (run, viewpoint) = (state.lab.timeline(), viewpoint_of(state));
     let cache = HeadlineCache::default();
     let mut acts = run.acts().iter().peekable();
     let mut slides: Vec<Slide> = Vec::new();
@@ -193,7 +193,7 @@ fn slides_of(
         slides.push(Slide {
             caption: earlier
                 .map_or_else(|| caption(Subject::Step(&claim)), |it| it.caption.clone()),
-            sight,
+            viewpoint,
             is_shown: !is_folded,
             is_folded,
             script,

@@ -10,7 +10,7 @@ use crate::state::{
     demo::deck::{Position, Slide},
     lab::Lab,
     lesson::clip::MARGIN,
-    ui::{Sight, level::Level},
+    ui::{Viewpoint, level::Level},
 };
 use account::{Part, steps::Step};
 use engine::{
@@ -54,19 +54,19 @@ pub(super) fn slide(
     lab: &mut Lab,
     start: Time,
     (end, end_at): Position,
-    mut sight: Sight,
+    mut viewpoint: Viewpoint,
     caption: &dyn Fn(Subject) -> String,
 ) -> Slide {
     lab.go_to(end, end_at);
     let waited = Waited::new(lab.timeline(), end_at.since(start));
     let has_lease = waited.lease_left.is_some();
     // on the ring, a lease is only a small bar
-    if has_lease && sight.level == Level::Cluster {
-        sight = Sight { level: Level::Part(Part::Leases), member: None };
+    if has_lease && viewpoint.level == Level::Cluster {
+        viewpoint = Viewpoint { level: Level::Part(Part::Leases), member: None };
     }
     Slide {
         caption: caption(Subject::Wait(waited)),
-        sight,
+        viewpoint,
         is_shown: has_lease,
         wait: Some(waited.span),
         script: vec![format!("@{end} {}", end_at.us())],
@@ -86,7 +86,7 @@ pub(super) fn offer(
     let mut all = Vec::new();
     let mut start = None;
     for (at, before) in slides.into_iter().enumerate() {
-        let (sight, (moment, rests_at)) = (before.sight, before.end().unwrap_or_default());
+        let (viewpoint, (moment, rests_at)) = (before.viewpoint, before.end().unwrap_or_default());
         if !before.is_folded && !is_start(steps[at], lab) {
             start = Some(rests_at);
         }
@@ -105,7 +105,7 @@ pub(super) fn offer(
         for end in [playhead.min(last), last] {
             let position = position_at(lab, end);
             if end >= start + OFFERED_MIN && end > rests_at && position.0 < MOMENTS_OFFERED {
-                all.push(slide(lab, start, position, sight, caption));
+                all.push(slide(lab, start, position, viewpoint, caption));
                 start = end;
             }
         }

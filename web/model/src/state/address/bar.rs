@@ -1,6 +1,6 @@
 //! Writes the visitor's place into the address and the browser's history, and makes links that carry a run.
 
-use super::{EMBED, OWN, Place, SHOWN, StoryStep, Venue, link};
+use super::{Activity, EMBED, OWN, Place, SHOWN, StoryStep, link};
 use crate::state::{
     State, address,
     guide::Guide,
@@ -46,10 +46,10 @@ impl State {
     /// Returns where the visitor is.
     pub fn place(&self) -> Place {
         let place = self.place_on_stage();
-        match (self.section_elsewhere(), &place.venue) {
-            (Some((step, side)), Venue::Lesson { name, .. }) => {
-                let venue = Venue::Lesson { name: name.clone(), step };
-                Place { venue, side, position: None, sight: None, ..place }
+        match (self.section_elsewhere(), &place.activity) {
+            (Some((step, side)), Activity::Lesson { name, .. }) => {
+                let activity = Activity::Lesson { name: name.clone(), step };
+                Place { activity, side, position: None, viewpoint: None, ..place }
             }
             _ => place,
         }
@@ -57,15 +57,15 @@ impl State {
 
     /// Returns the same, except that in an article it's the figure in use, wherever the reader has scrolled.
     pub(super) fn place_on_stage(&self) -> Place {
-        let venue = match self.guide.below_story() {
-            Guide::Visitor | Guide::Story(_) => Venue::FreePlay,
+        let activity = match self.guide.below_story() {
+            Guide::Visitor | Guide::Story(_) => Activity::FreePlay,
             Guide::Lesson { session, .. } if let Some(step) = session.challenge => {
-                Venue::Lesson { name: CHALLENGES.into(), step }
+                Activity::Lesson { name: CHALLENGES.into(), step }
             }
             Guide::Lesson { session, .. } => {
-                Venue::Lesson { name: name_in_address(session).into(), step: session.step }
+                Activity::Lesson { name: name_in_address(session).into(), step: session.step }
             }
-            Guide::Rehearsal { setup, .. } => Venue::Rehearsal(*setup),
+            Guide::Rehearsal { setup, .. } => Activity::Rehearsal(*setup),
         };
         let is_elsewhere = match &self.guide {
             Guide::Visitor | Guide::Rehearsal { .. } => self.ui.level != Level::Cluster,
@@ -78,20 +78,20 @@ impl State {
             .map(|it| StoryStep { plot: it.plot, step: it.cursor.done.saturating_sub(1) });
         let session = self.guide.below_story().session();
         Place {
-            venue,
+            activity,
             side: session.map_or(0, |it| it.side),
             position: session.and_then(|it| it.answers.position),
-            sight: is_elsewhere.then(|| self.ui.sight()),
+            viewpoint: is_elsewhere.then(|| self.ui.viewpoint()),
             story,
             learn: self.ui.learn,
-            is_hall: self.ui.presenting,
+            is_presenting: self.ui.presenting,
         }
     }
 
     /// Returns only the figure that's on the stage, and not how the visitor looks at it.
     fn figure_on_stage(&self) -> Place {
-        let Place { venue, side, position, .. } = self.place_on_stage();
-        Place { venue, side, position, ..Place::default() }
+        let Place { activity, side, position, .. } = self.place_on_stage();
+        Place { activity, side, position, ..Place::default() }
     }
 
     /// Updates the address if the place or the run has changed. Until then, a link stays in it. Only the visitor's own moves add
@@ -118,9 +118,9 @@ impl State {
     /// Goes to a figure as a link does, which waits for the lessons.
     pub(crate) fn visit_figure(&mut self, name: String, step: usize, side: usize) {
         let place = Place {
-            venue: Venue::Lesson { name, step },
+            activity: Activity::Lesson { name, step },
             side,
-            is_hall: self.ui.presenting,
+            is_presenting: self.ui.presenting,
             ..Place::default()
         };
         let entry = self.visit.entry(&self.fragment(&place));
@@ -147,18 +147,19 @@ impl State {
     /// Returns the address of a place.
     pub(crate) fn fragment(&self, place: &Place) -> String {
         let mut parts = format!("{place}{}", self.bar.language_part(self.language));
-        if self.autoplay.loops && place.venue != Venue::FreePlay {
+        if self.autoplay.loops && place.activity != Activity::FreePlay {
             parts += &format!("&{}", address::AUTOPLAY);
         }
-        if self.hides_notes && place.venue != Venue::FreePlay {
+        if self.hides_notes && place.activity != Activity::FreePlay {
             parts += &format!("&{}", address::WITHOUT_NOTES);
         }
         if self.is_embedded {
-            let run = self.bar.embedded_run.as_deref().filter(|_| place.venue == Venue::FreePlay);
+            let run =
+                self.bar.embedded_run.as_deref().filter(|_| place.activity == Activity::FreePlay);
             parts = format!(
                 "{}{parts}{}&{EMBED}",
                 run.unwrap_or_default(),
-                self.visit.own_lesson_parts(&place.venue)
+                self.visit.own_lesson_parts(&place.activity)
             );
         }
         parts.trim_start_matches('&').into()
@@ -172,8 +173,8 @@ impl State {
         if !self.shares_section() {
             return self.link_with_run();
         }
-        let Place { venue, side, position, .. } = self.place();
-        Ok(self.link_to(&Place { venue, side, position, ..Place::default() }))
+        let Place { activity, side, position, .. } = self.place();
+        Ok(self.link_to(&Place { activity, side, position, ..Place::default() }))
     }
 
     /// Returns true if that link leads to a lesson's section, and has no run.
@@ -182,7 +183,7 @@ impl State {
     }
 
     fn link_to(&self, place: &Place) -> String {
-        let lesson = self.visit.own_lesson_parts(&place.venue);
+        let lesson = self.visit.own_lesson_parts(&place.activity);
         let link = format!("{place}{lesson}{}", self.bar.language_part(self.language));
         link.trim_start_matches('&').into()
     }
@@ -194,8 +195,8 @@ impl State {
     pub fn link_with_run(&self) -> Result<String, Noticed> {
         // from the editor you pass on the whole demo
         if self.is_editing() {
-            let venue = Venue::Lesson { name: OWN.into(), step: 0 };
-            return Ok(self.link_to(&Place { venue, ..Place::default() }));
+            let activity = Activity::Lesson { name: OWN.into(), step: 0 };
+            return Ok(self.link_to(&Place { activity, ..Place::default() }));
         }
         // a step that plays and a knob bring their own runs
         let is_knob = self.guide.session().is_some_and(|it| it.position().is_some());
@@ -205,16 +206,16 @@ impl State {
 
         let mut link = link::of_run(self.lab.timeline(), &self.public_commands())?;
         if let Some(session) = self.guide.lesson() {
-            let Place { venue, side, position, sight, .. } = self.place_on_stage();
-            link += &format!("{venue}.{}", session.answers.since);
+            let Place { activity, side, position, viewpoint, .. } = self.place_on_stage();
+            link += &format!("{activity}.{}", session.answers.since);
             if let Some(moment) = session.answers.reached_at {
                 link += &format!(".{moment}");
             }
             if session.answers.is_solved {
                 link += &format!("&{SHOWN}");
             }
-            link += &self.visit.own_lesson_parts(&venue);
-            link += &Place { side, position, sight, ..Place::default() }.to_string();
+            link += &self.visit.own_lesson_parts(&activity);
+            link += &Place { side, position, viewpoint, ..Place::default() }.to_string();
         } else {
             link += &self.ui.terminal.to_link();
             link += &self.ui.level.to_link(self.ui.member);
@@ -230,17 +231,17 @@ impl State {
     /// Returns the shortest link for a room full of phones: to the open step, or else to this run. It
     /// has none of the speaker's notes.
     pub fn shortest_link(&self) -> Option<String> {
-        let venue = self.place_on_stage().venue;
+        let activity = self.place_on_stage().activity;
         if let Some(deck) = self.guide.deck() {
             let text = address::own_lesson_parts(&deck.without_notes().to_lesson());
-            let link = format!("{venue}{text}{}", self.bar.language_part(self.language));
+            let link = format!("{activity}{text}{}", self.bar.language_part(self.language));
             return Some(link.trim_start_matches('&').into());
         }
 
         let session = self.guide.lesson();
         let link = if session.is_some_and(|it| it.is_ours) {
-            let Place { venue, side, position, .. } = self.place();
-            self.fragment(&Place { venue, side, position, ..Place::default() })
+            let Place { activity, side, position, .. } = self.place();
+            self.fragment(&Place { activity, side, position, ..Place::default() })
         } else {
             self.link_to_share().ok()?
         };

@@ -9,13 +9,13 @@ pub(super) mod open;
 mod place;
 pub mod repair;
 
-pub use place::{Place, StoryStep, Venue};
+pub use place::{Activity, Place, StoryStep};
 
 use crate::state::ui::{notice::Torn, panes::TerminalPane};
 use engine::sim::MomentId;
 
 /// The part that turns presentation mode on.
-pub const HALL: &str = "hall";
+pub const PRESENTATION: &str = "hall";
 /// The part that reduces the page for a frame.
 pub const EMBED: &str = "embed";
 /// The part that lets the steps of a demo follow each other by themselves.
@@ -53,7 +53,9 @@ pub struct Address {
 impl Address {
     /// Returns true if it only says how to look at a run, as `#hall` does.
     pub fn fits_any_run(&self) -> bool {
-        self.run.is_none() && self.place.venue == Venue::FreePlay && self.place.story.is_none()
+        self.run.is_none()
+            && self.place.activity == Activity::FreePlay
+            && self.place.story.is_none()
     }
 
     /// Reads a fragment that [`repair::clean`] has cleaned.
@@ -134,7 +136,10 @@ mod tests {
             (").", 0, None, None),
         ] {
             let address = Address::parse(&format!("lesson=07-taken-back{end}")).expect(end);
-            assert_eq!(address.place.venue, Venue::Lesson { name: "07-taken-back".into(), step });
+            assert_eq!(
+                address.place.activity,
+                Activity::Lesson { name: "07-taken-back".into(), step }
+            );
             assert_eq!((address.since, address.reached_at), (since, reached_at), "{end}");
         }
     }

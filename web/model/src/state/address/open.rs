@@ -1,7 +1,7 @@
 //! Goes to the place that an address names, and opens runs: from a link, a file, an earlier visit, or from before a reload. Nothing
 //! changes until the lessons have arrived and the run is replayed, which happens in parts so that the page stays responsive.
 
-use super::{Address, OWN, Place, Venue, link, repair};
+use super::{Activity, Address, OWN, Place, link, repair};
 use crate::state::{
     State,
     guide::Guide,
@@ -15,7 +15,7 @@ use crate::state::{
     },
     story::{cursor::StoryCursor, stories::Plot},
     ui::{
-        Sight,
+        Viewpoint,
         learn::LearnPage,
         level::Level,
         notice::{Noticed, Source, Torn},
@@ -81,7 +81,7 @@ impl State {
                 .unwrap_or_default();
         // a run that isn't stored has taken its stories with it
         let has_run = last.run.is_some() || last.story_detour.is_some();
-        place.story.take_if(|_| !has_run && place.venue == Venue::FreePlay);
+        place.story.take_if(|_| !has_run && place.activity == Activity::FreePlay);
         self.bar.read(fragment, self.is_embedded);
         self.wants_live = last.is_live;
         self.ui.draft.replace(last.draft.clone());
@@ -96,13 +96,13 @@ impl State {
         if let Some((lesson, step)) = OwnLesson::take_left_over(&*self.device) {
             self.visit.own_lesson = Some(lesson);
             return Some(Place {
-                venue: Venue::Lesson { name: OWN.into(), step },
+                activity: Activity::Lesson { name: OWN.into(), step },
                 ..Place::default()
             });
         }
         let level = Level::in_panes(&self.device.get(Shelf::Lasting, storage::PANES)?)?;
         let _ = self.device.set(Shelf::Lasting, storage::PANES, self.ui.terminal.write());
-        Some(Place { sight: Some(Sight { level, member: None }), ..Place::default() })
+        Some(Place { viewpoint: Some(Viewpoint { level, member: None }), ..Place::default() })
     }
 
     /// Follows the browser to another entry of its history.
@@ -124,7 +124,7 @@ impl State {
     fn follow_link(&mut self, fragment: &str) -> Result<(), Noticed> {
         let mut address = Address::parse(fragment).map_err(Noticed::Torn)?;
         let run = address.run.take().map(|text| parse_run(Source::Link, &text)).transpose()?;
-        if let Venue::Lesson { name, .. } = &address.place.venue
+        if let Activity::Lesson { name, .. } = &address.place.activity
             && name == OWN
         {
             match &address.own_lesson {
@@ -138,16 +138,16 @@ impl State {
                 None => {}
             }
         }
-        if let Venue::Lesson { name, .. } = &address.place.venue {
+        if let Activity::Lesson { name, .. } = &address.place.activity {
             self.visit.linked_lesson = Some(name.clone());
         }
 
-        let is_hall = address.place.is_hall;
-        let is_only_settings = address.place == Place { is_hall, ..Place::default() }
+        let is_presenting = address.place.is_presenting;
+        let is_only_settings = address.place == Place { is_presenting, ..Place::default() }
             && run.is_none()
             && !fragment.is_empty();
         if is_only_settings {
-            address.place = Place { is_hall, ..self.place() };
+            address.place = Place { is_presenting, ..self.place() };
         }
         self.set_out(Arrival::new(address, run, Cause::Link));
         Ok(())
@@ -168,11 +168,12 @@ impl State {
     pub(crate) fn open_run(&mut self, source: Source, text: &str) {
         self.ui.dialog = None;
         let mut address = Address::default();
-        address.place.is_hall = self.ui.presenting;
+        address.place.is_presenting = self.ui.presenting;
         if let Source::Before(id) = source
             && let Some(origin) = self.runs.get(id).and_then(|kept| kept.origin.as_ref())
         {
-            address.place.venue = Venue::Lesson { name: origin.lesson.clone(), step: origin.step };
+            address.place.activity =
+                Activity::Lesson { name: origin.lesson.clone(), step: origin.step };
             // a teacher's lesson that is open may have newer words for the same task
             if self.step_of_run(id).is_none() {
                 address.own_lesson.clone_from(&origin.own_lesson);
@@ -198,11 +199,11 @@ impl State {
         self.lab.put(timeline);
         self.runs.recognize(&mut self.lab, id);
         self.lab.recall();
-        self.show_sight(None);
+        self.show_viewpoint(None);
     }
 
     fn set_out(&mut self, next: Arrival) {
-        if let Venue::Lesson { .. } = next.address.place.venue {
+        if let Activity::Lesson { .. } = next.address.place.activity {
             self.library.load();
         }
         match &mut self.arrival {
@@ -238,7 +239,7 @@ impl State {
         let has_lessons = self.library.course.is_some();
         let is_ready = |arrival: &mut Arrival| {
             has_lessons
-                || !matches!(&arrival.address.place.venue, Venue::Lesson { name, .. } if name != OWN)
+                || !matches!(&arrival.address.place.activity, Activity::Lesson { name, .. } if name != OWN)
         };
         let Some(mut arrival) = self.arrival.take_if(is_ready) else { return false };
         self.ui.notice.take_if(|notice| matches!(notice.what, Noticed::Opening { .. }));
@@ -274,7 +275,7 @@ impl State {
             self.set_own_lesson(OwnLesson { name: OWN.into(), text });
             self.visit.is_editing = false;
         }
-        self.ui.presenting = address.place.is_hall;
+        self.ui.presenting = address.place.is_presenting;
         self.ui.learn = None;
         if let Some((source, opening)) = run {
             self.finish_run(source, opening, &mut address);
@@ -321,7 +322,7 @@ impl State {
         } else if source != Source::Reload {
             self.ui.inform(Noticed::Loaded(source));
         }
-        if let Venue::Lesson { name, step } = &address.place.venue
+        if let Activity::Lesson { name, step } = &address.place.activity
             && is_link
             && let Some(mut session) = self.find_figure(name, *step, address.place.side)
         {
@@ -331,7 +332,7 @@ impl State {
                 session.begin_detour();
             }
             self.open_linked_step(session, timeline, address);
-            address.place.venue = self.place().venue;
+            address.place.activity = self.place().activity;
             return;
         }
         if let Some(kept) = kept {
@@ -342,8 +343,8 @@ impl State {
                     self.take_run(timeline, id);
                 }
             }
-            let Place { venue, side, position, .. } = self.place();
-            address.place = Place { venue, side, position, ..address.place.clone() };
+            let Place { activity, side, position, .. } = self.place();
+            address.place = Place { activity, side, position, ..address.place.clone() };
             return;
         }
 
@@ -367,13 +368,14 @@ impl State {
                 self.earlier_runs().first().filter(|_| last.offers_run).map(|run| run.id);
         }
         // from another site, the browser may have come back to an earlier entry
-        let has_lost_step = last.step.is_none() && matches!(place.venue, Venue::Lesson { .. });
+        let has_lost_step =
+            last.step.is_none() && matches!(place.activity, Activity::Lesson { .. });
         if place.to_string() != last.place
             || has_lost_step && last.in_story.is_none() && last.story_detour.is_none()
         {
             return self.enter(place);
         }
-        self.go_to_venue(place, last.step);
+        self.go_to_activity(place, last.step);
         if let Guide::Lesson { session, .. } = &mut self.guide {
             session.looked_up_from = last.looked_up_from;
         }
@@ -383,7 +385,7 @@ impl State {
         }
         if let Some((bookmark, done)) = &last.story_detour {
             self.resume_detour(bookmark, *done);
-            self.show_sight(place.sight);
+            self.show_viewpoint(place.viewpoint);
         }
         if last.is_example_playing {
             self.play_example_on();
@@ -397,15 +399,15 @@ impl State {
         self.go_to(place);
 
         // choosing another view stops a story
-        let is_new_story = before.story != place.story && place.sight.is_none();
-        if is_new_story || place.story.is_none() && before.venue != place.venue {
+        let is_new_story = before.story != place.story && place.viewpoint.is_none();
+        if is_new_story || place.story.is_none() && before.activity != place.activity {
             self.play_example_on();
         }
     }
 
     /// Goes to a place. Whatever is already as it says stays untouched.
     fn go_to(&mut self, place: &Place) {
-        self.go_to_venue(place, None);
+        self.go_to_activity(place, None);
         if self.place_on_stage().position != place.position {
             self.turn_knob(place.position);
         }
@@ -415,7 +417,7 @@ impl State {
         if self.guide.story_session().map(|it| it.plot) != plot || has_left_story {
             self.close_story();
             if let Some(Plot::Example { member, .. }) = plot {
-                self.show_sight(Some(Sight { level: Level::Member, member: Some(member) }));
+                self.show_viewpoint(Some(Viewpoint { level: Level::Member, member: Some(member) }));
             }
             if let Some(plot) = plot {
                 self.open_story(plot);
@@ -426,26 +428,29 @@ impl State {
                 session.cursor.go(story.step, &mut self.lab);
             }
             // no story plays on the ring, or in another member
-            let level =
-                place.sight.map(|sight| sight.level).filter(|level| *level != Level::Cluster);
-            let sight = Sight { level: level.unwrap_or(Level::Member), ..session.cursor.sight() };
-            self.show_sight(Some(sight));
-        } else if self.place().sight != place.sight {
-            self.show_sight(place.sight);
+            let level = place
+                .viewpoint
+                .map(|viewpoint| viewpoint.level)
+                .filter(|level| *level != Level::Cluster);
+            let viewpoint =
+                Viewpoint { level: level.unwrap_or(Level::Member), ..session.cursor.viewpoint() };
+            self.show_viewpoint(Some(viewpoint));
+        } else if self.place().viewpoint != place.viewpoint {
+            self.show_viewpoint(place.viewpoint);
         }
     }
 
-    fn go_to_venue(&mut self, place: &Place, before_reload: Option<Work>) {
+    fn go_to_activity(&mut self, place: &Place, before_reload: Option<Work>) {
         let here = self.place_on_stage();
-        match &place.venue {
-            venue if here.venue == *venue && here.side == place.side => {
+        match &place.activity {
+            activity if here.activity == *activity && here.side == place.side => {
                 if let Some(session) = self.guide.session().filter(|it| it.is_section()) {
                     self.article.jump_to(session);
                 }
             }
-            Venue::FreePlay => self.go_home(),
-            Venue::Rehearsal(setup) => self.open_rehearsal(*setup),
-            Venue::Lesson { name, step } => match self.find_figure(name, *step, place.side) {
+            Activity::FreePlay => self.go_home(),
+            Activity::Rehearsal(setup) => self.open_rehearsal(*setup),
+            Activity::Lesson { name, step } => match self.find_figure(name, *step, place.side) {
                 Some(session) => self.open_step(session, before_reload),
                 None if name == OWN => self.ui.warn(Noticed::Torn(Torn::NoLesson)),
                 None => {

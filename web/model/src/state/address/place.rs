@@ -1,9 +1,9 @@
 //! Where the visitor is: who's in charge, what's on the stage, and which story is open. A place has no run.
 
-use super::{HALL, TWO_MINUTES, has, number, value, word};
+use super::{PRESENTATION, TWO_MINUTES, has, number, value, word};
 use crate::state::{
     story::stories::{Plot, StoryId},
-    ui::{Sight, learn::LearnPage, level::Level, notice::Torn},
+    ui::{Viewpoint, learn::LearnPage, level::Level, notice::Torn},
 };
 use engine::{etcd::etcdctl::parse::value::node, lab::insight::rehearsal::Setup};
 use std::fmt::{self, Display};
@@ -11,20 +11,20 @@ use std::fmt::{self, Display};
 /// A place. Its text is the parts of an address, each after a `&`.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub struct Place {
-    pub venue: Venue,
+    pub activity: Activity,
     /// In a lesson: the number of the step's side figure or 0, and the index of its knob's position.
     pub side: usize,
     pub position: Option<usize>,
-    /// `None` for what the venue shows by itself.
-    pub sight: Option<Sight>,
+    /// `None` for what the activity shows by itself.
+    pub viewpoint: Option<Viewpoint>,
     pub story: Option<StoryStep>,
     pub learn: Option<LearnPage>,
-    pub is_hall: bool,
+    pub is_presenting: bool,
 }
 
 /// Who's in charge when no story is open.
 #[derive(Clone, Default, PartialEq, Debug)]
-pub enum Venue {
+pub enum Activity {
     #[default]
     FreePlay,
     /// The step is counted from 0.
@@ -48,47 +48,47 @@ impl Place {
     /// # Errors
     /// A part has a value that names nothing.
     pub fn parse(fragment: &str) -> Result<Place, Torn> {
-        let sight = Level::in_link(fragment).map(|(level, member)| Sight { level, member });
-        let ring = (value(fragment, "view").map(word) == Some("ring")).then(Sight::default);
+        let viewpoint = Level::in_link(fragment).map(|(level, member)| Viewpoint { level, member });
+        let ring = (value(fragment, "view").map(word) == Some("ring")).then(Viewpoint::default);
         let story = value(fragment, "story").filter(|text| moved_story(text).is_none());
         let story = story.map(|text| StoryStep::parse(text).ok_or(Torn::Garbled));
         let topics = (has(fragment, "learn") || has(fragment, "lessons")).then(LearnPage::default);
         let in_lesson = |name| value(fragment, "lesson").and(value(fragment, name)).and_then(index);
         Ok(Place {
-            venue: Venue::parse(fragment).ok_or(Torn::Garbled)?,
+            activity: Activity::parse(fragment).ok_or(Torn::Garbled)?,
             side: in_lesson("figure").unwrap_or(0),
             position: in_lesson("knob"),
-            sight: sight.or(ring),
+            viewpoint: viewpoint.or(ring),
             story: story.transpose()?,
             learn: value(fragment, "learn").map(|name| LearnPage::named(word(name))).or(topics),
-            is_hall: has(fragment, HALL),
+            is_presenting: has(fragment, PRESENTATION),
         })
     }
 
     /// Returns true if both are one entry of the browser's history. The steps of a story are, so Back leaves the story.
     pub fn is_same_entry(&self, other: &Place) -> bool {
         let plot = |place: &Place| place.story.map(|story| story.plot);
-        self.venue == other.venue
-            && self.sight == other.sight
+        self.activity == other.activity
+            && self.viewpoint == other.viewpoint
             && self.learn == other.learn
-            && self.is_hall == other.is_hall
+            && self.is_presenting == other.is_presenting
             && plot(self) == plot(other)
     }
 }
 
 impl Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.venue)?;
+        write!(f, "{}", self.activity)?;
         if self.side > 0 {
             write!(f, "&figure={}", self.side + 1)?;
         }
         if let Some(position) = self.position {
             write!(f, "&knob={}", position + 1)?;
         }
-        match self.sight {
+        match self.viewpoint {
             None => {}
-            Some(Sight { level: Level::Cluster, .. }) => f.write_str("&view=ring")?,
-            Some(Sight { level, member }) => f.write_str(&level.to_link(member))?,
+            Some(Viewpoint { level: Level::Cluster, .. }) => f.write_str("&view=ring")?,
+            Some(Viewpoint { level, member }) => f.write_str(&level.to_link(member))?,
         }
         if let Some(story) = self.story {
             write!(f, "&story={story}")?;
@@ -98,41 +98,41 @@ impl Display for Place {
             Some(page) => write!(f, "&learn={}", page.name())?,
             None => {}
         }
-        if self.is_hall {
-            write!(f, "&{HALL}")?;
+        if self.is_presenting {
+            write!(f, "&{PRESENTATION}")?;
         }
         Ok(())
     }
 }
 
-impl Venue {
-    fn parse(fragment: &str) -> Option<Venue> {
+impl Activity {
+    fn parse(fragment: &str) -> Option<Activity> {
         if let Some((name, step)) = value(fragment, "story").and_then(moved_story) {
-            return Some(Venue::Lesson { name: name.into(), step: index(step)? });
+            return Some(Activity::Lesson { name: name.into(), step: index(step)? });
         }
         if let Some(lesson) = value(fragment, "lesson").map(word) {
             let (name, step) = lesson.split_once('.').unwrap_or((lesson, "1"));
-            return Some(Venue::Lesson { name: name.into(), step: index(step)? });
+            return Some(Activity::Lesson { name: name.into(), step: index(step)? });
         }
         if let Some(stop) = value(fragment, "tour") {
-            return Some(Venue::Lesson { name: TWO_MINUTES.into(), step: index(stop)? });
+            return Some(Activity::Lesson { name: TWO_MINUTES.into(), step: index(stop)? });
         }
         match value(fragment, "rehearsal").map(word) {
-            None => Some(Venue::FreePlay),
-            Some("plain") => Some(Venue::Rehearsal(Setup::Plain)),
-            Some("kubeadm") => Some(Venue::Rehearsal(Setup::Kubeadm)),
+            None => Some(Activity::FreePlay),
+            Some("plain") => Some(Activity::Rehearsal(Setup::Plain)),
+            Some("kubeadm") => Some(Activity::Rehearsal(Setup::Kubeadm)),
             Some(_) => None,
         }
     }
 }
 
-impl Display for Venue {
+impl Display for Activity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Venue::FreePlay => Ok(()),
-            Venue::Lesson { name, step } => write!(f, "&lesson={name}.{}", step + 1),
-            Venue::Rehearsal(Setup::Plain) => f.write_str("&rehearsal=plain"),
-            Venue::Rehearsal(Setup::Kubeadm) => f.write_str("&rehearsal=kubeadm"),
+            Activity::FreePlay => Ok(()),
+            Activity::Lesson { name, step } => write!(f, "&lesson={name}.{}", step + 1),
+            Activity::Rehearsal(Setup::Plain) => f.write_str("&rehearsal=plain"),
+            Activity::Rehearsal(Setup::Kubeadm) => f.write_str("&rehearsal=kubeadm"),
         }
     }
 }

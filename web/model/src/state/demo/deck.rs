@@ -15,7 +15,7 @@
 //! A saved file also has an end line, which its head announces, so that a cut is noticed. Files of
 //! earlier releases have neither, and a link has its length instead.
 
-use crate::state::ui::{Sight, level::Level};
+use crate::state::ui::{Viewpoint, level::Level};
 use engine::{
     base::{Time, pasted::plain},
     etcd::etcdctl::parse::value::node,
@@ -61,7 +61,7 @@ pub struct Deck {
 pub struct Slide {
     pub caption: String,
     pub notes: String,
-    pub sight: Sight,
+    pub viewpoint: Viewpoint,
     pub is_shown: bool,
     /// It leads up to the next slide, so the editor lists it under that one.
     pub is_folded: bool,
@@ -77,7 +77,7 @@ pub enum Line<'a> {
     Caption(&'a str),
     Note(&'a str),
     Timed(&'a str),
-    Show(Sight),
+    Show(Viewpoint),
     Wait(Time),
     Plays,
     Folded,
@@ -100,7 +100,7 @@ impl Line<'_> {
             (END, _) => Some(Line::End),
             (_, ("speaker note", note)) => Some(Line::Note(note)),
             (_, ("lab", timed)) if timed.starts_with('@') => Some(Line::Timed(timed)),
-            (_, ("show", view)) => parse_sight(view).map(Line::Show),
+            (_, ("show", view)) => parse_viewpoint(view).map(Line::Show),
             _ => None,
         }
     }
@@ -231,7 +231,7 @@ impl Deck {
 
     /// Returns true if an edit has left all ticks and views as they were.
     pub fn has_pictures_of(&self, before: &Deck) -> bool {
-        let picture = |slide: &Slide| (slide.is_shown, slide.sight);
+        let picture = |slide: &Slide| (slide.is_shown, slide.viewpoint);
         self.slides.iter().map(picture).eq(before.slides.iter().map(picture))
     }
 
@@ -300,7 +300,7 @@ impl Slide {
                 Line::Caption(_) | Line::End => {}
                 Line::Note(note) => notes.push(note),
                 Line::Timed(timed) => slide.script.push(timed.into()),
-                Line::Show(sight) => slide.sight = sight,
+                Line::Show(viewpoint) => slide.viewpoint = viewpoint,
                 Line::Wait(span) => slide.wait = Some(span),
                 Line::Plays => plays = true,
                 Line::Folded => slide.is_folded = true,
@@ -347,12 +347,12 @@ fn position_of(timed_line: &str) -> Option<Position> {
     Some((words.next()?.parse().ok()?, Time(words.next()?.parse().ok()?)))
 }
 
-fn parse_sight(text: &str) -> Option<Sight> {
+fn parse_viewpoint(text: &str) -> Option<Viewpoint> {
     let mut words = text.split_whitespace();
     let name = words.next()?;
     let level = Level::named(name).unwrap_or_default();
     let member = words.next().map(node).transpose().ok()?;
-    (level.name() == name).then_some(Sight { level, member })
+    (level.name() == name).then_some(Viewpoint { level, member })
 }
 
 /// Writes the file to save.
@@ -381,8 +381,8 @@ impl Display for Slide {
             writeln!(f, "{WAIT}{}", span.us())?;
         }
 
-        let member = self.sight.member.map(|id| format!(" {id}")).unwrap_or_default();
-        writeln!(f, "show: {}{member}\n{PLAYS}", self.sight.level.name())?;
+        let member = self.viewpoint.member.map(|id| format!(" {id}")).unwrap_or_default();
+        writeln!(f, "show: {}{member}\n{PLAYS}", self.viewpoint.level.name())?;
         if self.is_folded {
             writeln!(f, "{FOLDED}")?;
         }

@@ -10,7 +10,7 @@ use super::{
     lab::{Owner, composer::unused_lease},
     lesson::session::LessonSession,
     storage::visit::OwnLesson,
-    ui::{Sight, UiState, level::Level, notice::Noticed},
+    ui::{UiState, Viewpoint, level::Level, notice::Noticed},
 };
 use deck::{CAPTION_MAX, Deck, Position, Slide};
 use engine::lab::lesson::{
@@ -86,9 +86,9 @@ impl State {
             }
             DeckMsg::Notes(notes) => self.edit(|deck, open| deck.slides[open].notes = notes),
             DeckMsg::SameView => self.edit(|deck, open| {
-                let sight = deck.slides[open].sight;
+                let viewpoint = deck.slides[open].viewpoint;
                 for slide in &mut deck.slides {
-                    slide.sight = sight;
+                    slide.viewpoint = viewpoint;
                 }
             }),
         }
@@ -181,7 +181,7 @@ impl State {
             if !matches!(level, Level::Tool(_)) {
                 // unless you choose a member, each slide opens the one that it's about
                 let member = if level.has_member() { self.ui.member } else { None };
-                self.edit(|deck, open| deck.slides[open].sight = Sight { level, member });
+                self.edit(|deck, open| deck.slides[open].viewpoint = Viewpoint { level, member });
                 self.ui.is_chosen = false;
             }
         }

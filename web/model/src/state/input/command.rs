@@ -7,7 +7,7 @@ use crate::state::{
     lab::{self, Lab, Owner, composer::has_write, terminal::scrollback::TerminalId},
     lesson::session::Phase,
     ui::{
-        Sight,
+        Viewpoint,
         level::{Level, Tool},
     },
 };
@@ -97,7 +97,7 @@ impl State {
         if self.guide.is_example() || matches!(self.guide, Guide::Rehearsal { .. }) {
             self.go_home();
         }
-        self.ui.choose(Sight::default());
+        self.ui.choose(Viewpoint::default());
         self.ui.why = None;
         let scenario = lab::newest(members, self.new_seed());
         self.act(|lab| lab.run(Command::Cluster(scenario)));

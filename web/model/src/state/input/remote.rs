@@ -71,7 +71,7 @@ impl State {
         }
     }
 
-    /// Forward is the story's next step, or else the bet's result, or else the lesson's next step. In a lecture hall, the solution of
+    /// Forward is the story's next step, or else the question's result, or else the lesson's next step. In a presentation, the solution of
     /// an exercise comes before that. Back is the other way round.
     fn remote_in_lesson(&self, session: &LessonSession, is_forward: bool) -> Option<Msg> {
         let answers = &session.answers;
@@ -94,7 +94,7 @@ impl State {
                     .then_some(Msg::Lesson(LessonMsg::Back))
             };
         }
-        // a story doesn't go beyond what has happened, because that may be the bet's result, nor beyond a step that the lesson names
+        // a story doesn't go beyond what has happened, because that may be the question's result, nor beyond a step that the lesson names
         let has_more = !session.step().tells_story() && story.is_some_and(|it| it.has_more());
         let has_solution = session.step().goal.as_ref().is_some_and(|it| !it.solution.is_empty());
         let phase = session.phase();

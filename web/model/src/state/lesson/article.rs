@@ -222,7 +222,7 @@ impl State {
         if self.guide.detour().is_some() || has_acted_aside {
             self.return_to_step();
         } else if self.ui.is_chosen {
-            return self.show_sight(None);
+            return self.show_viewpoint(None);
         } else {
             self.change_lesson(LessonMsg::Again);
         }
@@ -232,13 +232,13 @@ impl State {
     /// Makes a copy of the figure's cluster the visitor's run. Their earlier run is kept.
     fn take_figure_to_play(&mut self) {
         let Guide::Lesson { .. } = self.guide else { return };
-        let (timeline, sight) = (self.lab.timeline().clone(), self.ui.sight());
+        let (timeline, viewpoint) = (self.lab.timeline().clone(), self.ui.viewpoint());
         let excused = self.mode().excused_until.min(timeline.cursor());
 
         self.take_run(timeline, None);
         self.lab.drop_future();
         self.lab.excused = excused;
         self.lab.play();
-        self.show_sight(Some(sight));
+        self.show_viewpoint(Some(viewpoint));
     }
 }

@@ -1,9 +1,9 @@
 //! The part of a run that a lesson's step plays when it opens.
 
-use super::bet::fit_cues;
+use super::question::fit_cues;
 use crate::state::{
     lab::{Excerpt, Lab, clock::pace::Cue},
-    ui::Sight,
+    ui::Viewpoint,
 };
 use account::steps::Zoom;
 use engine::{base::Time, lab::lesson::Playback, sim::MomentId};
@@ -28,10 +28,10 @@ impl Clip {
         began: MomentId,
         end: (MomentId, Time),
         playback: Playback,
-        sight: Sight,
+        viewpoint: Viewpoint,
     ) -> Clip {
         let moments = lab.timeline().moments();
-        let zoom = sight.level.zoom(sight.member);
+        let zoom = viewpoint.level.zoom(viewpoint.member);
         let mut start = (began, moments[began as usize].at);
 
         if playback == Playback::LastAction {

@@ -4,7 +4,7 @@
 use super::session::LessonSession;
 use crate::state::{
     State,
-    ui::{Sight, level::Level},
+    ui::{Viewpoint, level::Level},
 };
 use account::{
     Part,
@@ -72,7 +72,7 @@ impl State {
         let member = if self.ui.level.has_member() {
             self.member()
         } else {
-            session.sight().member.or_else(|| last_endpoint(session))
+            session.viewpoint().member.or_else(|| last_endpoint(session))
         };
         member.filter(|id| self.lab.timeline().world().machine(*id).is_some_and(runs))
     }
@@ -89,7 +89,7 @@ impl State {
         let newest = (self.lab.record_id, timeline.acts_in_all());
         let is_new = self.ui.followed_action.replace(newest) != Some(newest);
         if is_new && !SlidePicture::new(self).shows(&act.action, timeline.world()) {
-            self.ui.choose(Sight::default());
+            self.ui.choose(Viewpoint::default());
         }
     }
 }

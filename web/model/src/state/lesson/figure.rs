@@ -1,8 +1,8 @@
 //! The control of an article's figure: the stops of its slider, and what its button does.
 
 use super::{
-    bet::keep_in_order,
     clip::Clip,
+    question::keep_in_order,
     session::{LessonSession, Phase},
     tour::TourDue,
 };
@@ -101,7 +101,7 @@ impl LessonSession {
         // work that was stored has its run, but no clip
         self.clip.or_else(|| {
             let end = position_of(lab, self.answers.plan?.start);
-            Some(Clip::new(lab, self.answers.began?, end, self.playback()?, self.sight()))
+            Some(Clip::new(lab, self.answers.began?, end, self.playback()?, self.viewpoint()))
         })
     }
 
@@ -186,7 +186,7 @@ impl State {
         let Some(session) = session.filter(|_| !self.ui.is_chosen) else { return Muted::default() };
 
         let without = &session.written().figure.without;
-        let part = session.sight().level.part();
+        let part = session.viewpoint().level.part();
         let is_inside = session.shows(View::Inside);
         let is_alone = session.shows(View::Store) || is_inside || part.is_some();
         Muted {
@@ -195,7 +195,7 @@ impl State {
             upkeep: without.contains(&PicturePart::Details)
                 && session.views()[0].level.is_overview(),
             members: session.shows(View::Store),
-            lone_member: if is_alone { session.sight().member } else { None },
+            lone_member: if is_alone { session.viewpoint().member } else { None },
             peers: is_inside && without.contains(&PicturePart::Log)
                 || part.is_some_and(|it| it != Part::Raft),
         }
@@ -257,7 +257,7 @@ impl State {
         let (key, value) = write.unzip();
         // a store alone only shows what happens at its own member
         let member = if session.shows(View::Store) {
-            session.sight().member
+            session.viewpoint().member
         } else {
             self.lab.composer.member
         };
@@ -318,7 +318,7 @@ impl State {
         let (moment, at) = (self.lab.timeline().cursor(), self.lab.timeline().now());
 
         if let Some(choice) = choice {
-            self.change_lesson(LessonMsg::Bet(choice));
+            self.change_lesson(LessonMsg::Guess(choice));
         }
         self.change_lesson(LessonMsg::See);
         if is_early {

@@ -214,7 +214,7 @@ impl State {
         self.lab.terminals.clear();
         self.lab.recall();
         self.lab.keeping.owner = Owner::Reader;
-        self.show_sight(None);
+        self.show_viewpoint(None);
 
         let is_stored = self.store_work() && !self.visit.work.contains_key(&name);
         if is_stored && let Some(id) = id {

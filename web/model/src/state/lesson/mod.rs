@@ -2,7 +2,6 @@
 
 pub mod article;
 pub(super) mod autoplay;
-pub mod bet;
 pub mod clip;
 mod detour;
 mod displaced;
@@ -10,6 +9,7 @@ pub mod figure;
 mod homework;
 mod knob;
 mod narrated;
+pub mod question;
 pub mod session;
 mod shot;
 mod side;
@@ -165,7 +165,7 @@ impl State {
                     session.shows_text ^= true;
                 }
             }
-            LessonMsg::Bet(_) | LessonMsg::Hint | LessonMsg::See => self.answer(&msg),
+            LessonMsg::Guess(_) | LessonMsg::Hint | LessonMsg::See => self.answer(&msg),
             LessonMsg::Solve => {
                 self.answer(&msg);
                 self.replay_task();
@@ -201,18 +201,18 @@ impl State {
         session.walk(is_forward, &mut self.lab)
     }
 
-    /// Handles a button of the step's bet or task.
+    /// Handles a button of the step's question or task.
     fn answer(&mut self, msg: &LessonMsg) {
         let Guide::Lesson { session, .. } = &mut self.guide else { return };
         let before = session.answers.clone();
         let was_off_task = session.is_off_task();
         session.is_changed = true;
         session.answers.hint |= *msg == LessonMsg::Hint && session.step().goal.is_some();
-        if let LessonMsg::Bet(choice) = msg
+        if let LessonMsg::Guess(choice) = msg
             && session.is_undecided()
             && session.phase() != Phase::ShowingResult
         {
-            session.answers.bet = Some(*choice);
+            session.answers.guess = Some(*choice);
         } else if *msg == LessonMsg::See {
             session.see(&mut self.lab, &mut self.ui);
         } else if *msg == LessonMsg::Solve {
@@ -366,7 +366,7 @@ impl State {
             }
             if let Some(work) = before_reload.iter().chain(&stored).find(|work| work.fits(session))
             {
-                session.answers.bet = work.answers.bet;
+                session.answers.guess = work.answers.guess;
                 session.stamp = work.stamp;
             }
         }
@@ -493,7 +493,7 @@ impl State {
         }
     }
 
-    /// Ends a detour. The bet and its result are as they were.
+    /// Ends a detour. The guess and its result are as they were.
     pub(super) fn return_to_step(&mut self) {
         let Some(session) = self.guide.session() else { return };
         if session.is_off_task() {
@@ -514,8 +514,8 @@ impl State {
             session.finish_tour(&mut self.lab);
         }
         self.turn_knob(before.position);
-        if let Some(choice) = before.bet {
-            self.answer(&LessonMsg::Bet(choice));
+        if let Some(choice) = before.guess {
+            self.answer(&LessonMsg::Guess(choice));
         }
         if before.correct_choices.is_some() {
             self.answer(&LessonMsg::See);

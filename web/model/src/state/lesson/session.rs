@@ -3,8 +3,8 @@
 //! [`engine::lab::lesson`].
 
 use super::{
-    bet::{Plan, play_next_step},
     clip::Clip,
+    question::{Plan, play_next_step},
     shot::seek_first,
     tour::TourDue,
 };
@@ -58,7 +58,7 @@ pub struct LessonSession {
     pub earlier_task: Option<usize>,
     /// It has seen the run on the stage up to some moment.
     pub(crate) judge: Option<Rc<Judge>>,
-    /// A lecture hall and a frame only show the text on request.
+    /// A presentation and a frame only show the text on request.
     pub shows_text: bool,
     pub story_cursor: Option<StoryCursor>,
     /// The figure of the modules is going through that story.
@@ -90,13 +90,14 @@ impl PartialEq for LessonSession {
 #[serde(default)]
 pub struct Answers {
     /// The answer that the reader chose.
-    pub bet: Option<usize>,
+    #[serde(rename = "bet")]
+    pub guess: Option<usize>,
     /// Which answers came true, once the reader has seen it happen.
     #[serde(rename = "came")]
     pub correct_choices: Option<Vec<bool>>,
-    /// The bet's outcome, while it's being shown.
+    /// The question's outcome, while it's being shown.
     pub outcome: Option<Outcome>,
-    /// The moments of the bet's result. They stay after it has played.
+    /// The moments of the question's result. They stay after it has played.
     pub plan: Option<Plan>,
     /// The clock is stopped until the reader acts.
     pub waits: bool,
@@ -139,7 +140,7 @@ pub enum Phase {
     Reading,
 }
 
-/// How a bet ends.
+/// How a question ends.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Outcome {
     pub end: MomentId,
@@ -293,7 +294,7 @@ impl LessonSession {
         }
     }
 
-    /// Returns true if the step has a bet whose result isn't known yet.
+    /// Returns true if the step has a question whose result isn't known yet.
     pub fn is_undecided(&self) -> bool {
         self.step().predict.is_some() && self.answers.correct_choices.is_none()
     }
@@ -346,7 +347,7 @@ impl LessonSession {
     /// Opens the level that the step needs, and closes the terminal.
     pub fn show(&self, ui: &mut UiState) {
         ui.terminal = TerminalPane::default();
-        ui.lead_to(self.sight());
+        ui.lead_to(self.viewpoint());
         ui.options.choice = self.choice();
         ui.options.half = self.figure().key.as_ref().map(|_| Half::Store);
         ui.why = self.shows(View::Why).then_some(Why::Moment);
@@ -374,7 +375,7 @@ impl LessonSession {
             lab.recall();
         }
         let end = (lab.timeline().cursor(), lab.timeline().now());
-        self.clip = self.playback().map(|it| Clip::new(lab, start, end, it, self.sight()));
+        self.clip = self.playback().map(|it| Clip::new(lab, start, end, it, self.viewpoint()));
         if self.is_still_sentence() {
             self.clip = self.clip.map(Clip::still);
         }
@@ -398,7 +399,7 @@ impl LessonSession {
         if is_question { began.max(last_action.saturating_sub(1)) } else { began }
     }
 
-    /// Goes to the step of a story that the lesson names, before the bet or after it.
+    /// Goes to the step of a story that the lesson names, before the question or after it.
     fn open_story(&mut self, lab: &mut Lab) {
         self.story_cursor = None;
         if let Some((story, at)) =
@@ -435,7 +436,7 @@ impl LessonSession {
         let Some(predict) = step.predict.as_ref().filter(|_| self.is_undecided()) else { return };
         let (mut timeline, _) = self.scene();
         let since = timeline.cursor();
-        // a story plays from the step before the bet to the one after it
+        // a story plays from the step before the question to the one after it
         let start =
             step.story(&timeline, false).map_or(since, |(story, at)| story.steps[at].moment);
         predict.then.iter().for_each(|line| play::run(&mut timeline, line));
@@ -468,7 +469,7 @@ impl LessonSession {
         self.show(ui);
     }
 
-    /// Moves the playhead from the end of the bet's commands to where its result stops.
+    /// Moves the playhead from the end of the question's commands to where its result stops.
     fn plan(&self, timeline: &mut Timeline, since: MomentId, proven: Option<&Clause>) -> Plan {
         let (step, last) = (self.step(), timeline.cursor());
         let result = &self.written().result;
@@ -489,7 +490,7 @@ impl LessonSession {
         plan
     }
 
-    /// Plays from the playhead to the end of the bet's outcome, if that's being shown.
+    /// Plays from the playhead to the end of the question's outcome, if that's being shown.
     pub fn replay_outcome(&self, lab: &mut Lab) {
         let Some(Outcome { end, .. }) = self.answers.outcome else { return };
         // earlier releases stored no plan
@@ -527,7 +528,7 @@ impl LessonSession {
             lab.point_at_step();
         }
         self.answers.has_played |= self.has_toured();
-        self.mark_bet(lab, ui);
+        self.mark_result(lab, ui);
         if !self.is_off_task() {
             self.mark_goal(lab);
         }
@@ -536,7 +537,7 @@ impl LessonSession {
         if !ui.is_chosen && !story_cursor.story.steps.is_empty() {
             ui.member = Some(story_cursor.story.member);
         }
-        // in a lecture hall, the remote goes through the story from its start, but a bet comes first
+        // in a presentation, the remote goes through the story from its start, but a question comes first
         let is_walked =
             !self.step().tells_story() && !self.is_undecided() && self.step().goal.is_none();
         if ui.presenting
@@ -583,7 +584,7 @@ impl LessonSession {
     }
 
     /// Marks the answers once the reader has seen the outcome.
-    fn mark_bet(&mut self, lab: &mut Lab, ui: &mut UiState) {
+    fn mark_result(&mut self, lab: &mut Lab, ui: &mut UiState) {
         let cursor = lab.timeline().cursor();
         let head = lab.timeline().head();
         // a tour may have more steps in its last moment

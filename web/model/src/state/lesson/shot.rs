@@ -6,7 +6,7 @@ use super::{
 };
 use crate::state::{
     lab::Lab,
-    ui::{Sight, level::Level},
+    ui::{Viewpoint, level::Level},
 };
 use account::Part;
 use engine::lab::lesson::CloseUpLayer;
@@ -22,7 +22,7 @@ use figures::options::Choice;
 use std::ops::RangeInclusive;
 
 impl LessonSession {
-    /// Returns true from the moment at which the bet's result begins to play, or the task's solution is shown.
+    /// Returns true from the moment at which the question's result begins to play, or the task's solution is shown.
     pub fn is_after(&self) -> bool {
         self.answers.correct_choices.is_some()
             || self.answers.outcome.is_some()
@@ -57,7 +57,7 @@ impl LessonSession {
         self.playback().is_some()
     }
 
-    /// Returns what the step plays, until a bet's result or the reader takes the stage.
+    /// Returns what the step plays, until a question's result or the reader takes the stage.
     pub fn open_clip(&self) -> Option<Clip> {
         if self.is_after() || self.is_taken_over() { None } else { self.clip }
     }
@@ -111,16 +111,16 @@ impl LessonSession {
     }
 
     /// Returns what the first picture and the result's show, as far as the file says.
-    pub fn views(&self) -> [Sight; 2] {
+    pub fn views(&self) -> [Viewpoint; 2] {
         let step = self.written();
-        let sight = |is_result: bool| {
+        let viewpoint = |is_result: bool| {
             let figure = self.figure_of(is_result);
             let has_story = step.story_steps[usize::from(is_result)].is_some();
             let level = if has_story { Level::Member } else { figure.view.into() };
-            Sight { level, member: figure.member }
+            Viewpoint { level, member: figure.member }
         };
         let has_result = step.predict.is_some() || step.goal.is_some();
-        [sight(false), sight(has_result)]
+        [viewpoint(false), viewpoint(has_result)]
     }
 
     /// Returns true if the figure that's shown now has this view.
@@ -129,14 +129,14 @@ impl LessonSession {
     }
 
     /// What the step shows: its story's member, its view, or else the cluster.
-    pub fn sight(&self) -> Sight {
+    pub fn viewpoint(&self) -> Viewpoint {
         if let Some(story_cursor) =
             self.story_cursor.as_ref().filter(|it| !it.story.steps.is_empty())
         {
-            return story_cursor.sight();
+            return story_cursor.viewpoint();
         }
         let (view, member) = self.view_of(self.is_after());
-        Sight { level: view.into(), member }
+        Viewpoint { level: view.into(), member }
     }
 
     pub(super) fn choice(&self) -> Choice {
@@ -144,7 +144,7 @@ impl LessonSession {
             return Choice::default();
         }
         let figure = self.figure();
-        let at = figure.revision.filter(|_| self.sight().level == Level::Part(Part::KeyIndex));
+        let at = figure.revision.filter(|_| self.viewpoint().level == Level::Part(Part::KeyIndex));
         let key = figure.key.as_deref().map(Into::into);
         let layer = if self.shows(View::LeaseHeap) { CloseUpLayer::Heap } else { figure.layer };
         Choice { key, at, layer, ..Choice::default() }

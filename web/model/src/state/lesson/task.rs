@@ -85,7 +85,7 @@ impl LessonSession {
         }
 
         let mut cues = Vec::from_iter(steps.into_iter().map(Cue::of));
-        super::bet::keep_in_order(&mut cues);
+        super::question::keep_in_order(&mut cues);
         cues.insert(0, Cue::of_wait(lab.timeline().now()));
         lab.play_excerpt(Excerpt { cues, end, end_at: None });
     }
@@ -142,7 +142,7 @@ impl LessonSession {
     }
 
     fn new_judge(&self, run: &Timeline) -> Option<Judge> {
-        // after a bet, the task begins where the bet's result ends
+        // after a question, the task begins where the question's result ends
         let goal = self.step().goal.as_ref().filter(|_| !self.is_undecided())?;
         Some(Judge::new(goal, run, self.answers.since))
     }

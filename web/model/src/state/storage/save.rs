@@ -8,7 +8,7 @@ use super::{
 };
 use crate::state::{
     State,
-    address::{Venue, link::share_text},
+    address::{Activity, link::share_text},
     guide::Guide,
     lab::{Edition, Owner, composer::Composer, stand_ins::StandIns},
     learn::library::Library,
@@ -291,7 +291,7 @@ impl State {
             Guide::Visitor | Guide::Story(_) => {}
             Guide::Rehearsal { setup, .. } => {
                 if let Some(bookmark) = bookmark() {
-                    self.visit.rehearsals.insert(Venue::Rehearsal(*setup).to_string(), bookmark);
+                    self.visit.rehearsals.insert(Activity::Rehearsal(*setup).to_string(), bookmark);
                 }
             }
             Guide::Lesson { .. } => _ = self.store_work(),

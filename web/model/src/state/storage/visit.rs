@@ -10,7 +10,7 @@ use super::{
     work::{Bookmark, Work},
 };
 use crate::state::{
-    address::{self, OWN, Venue},
+    address::{self, Activity, OWN},
     demo::deck::Deck,
     lab::clock::playback::Playhead,
     ui::{UiState, Why, level::Level},
@@ -178,9 +178,9 @@ impl Visit {
         Entry { fragment: fragment.into(), visit: Some(self.id) }
     }
 
-    /// Returns the parts of an address that carry a teacher's own lesson, if that's the venue.
-    pub fn own_lesson_parts(&self, venue: &Venue) -> String {
-        let is_own = matches!(venue, Venue::Lesson { name, .. } if name == OWN);
+    /// Returns the parts of an address that carry a teacher's own lesson, if that's the activity.
+    pub fn own_lesson_parts(&self, activity: &Activity) -> String {
+        let is_own = matches!(activity, Activity::Lesson { name, .. } if name == OWN);
         let own = self.own_lesson.as_ref().filter(|_| is_own);
         own.map(|own| address::own_lesson_parts(&own.text)).unwrap_or_default()
     }

@@ -155,7 +155,7 @@ impl Work {
         if self.answers.has_acted { self.bookmark.text() } else { None }
     }
 
-    /// Returns false if the step has other commands or another bet by now.
+    /// Returns false if the step has other commands or another question by now.
     pub fn fits(&self, session: &LessonSession) -> bool {
         is_task_of(self.task, session)
     }
@@ -231,7 +231,7 @@ impl Origin {
         self.is_offered && is_at_step && (self.fits(session) || is_displaced())
     }
 
-    /// Returns true if this is the step, and it still has the same commands and the same bet.
+    /// Returns true if this is the step, and it still has the same commands and the same question.
     pub fn fits(&self, session: &LessonSession) -> bool {
         (self.step, self.side) == (session.step, session.side)
             && self.lesson == name_in_address(session)
@@ -265,7 +265,7 @@ pub fn stored_names(device: &dyn Device) -> Vec<String> {
     device.names(Shelf::Lasting).into_iter().filter(|name| name.starts_with(WORK)).collect()
 }
 
-/// Returns a checksum of the step's cluster, bet and goal. Other wording and another language leave it as it is.
+/// Returns a checksum of the step's cluster, question and goal. Other wording and another language leave it as it is.
 fn task(session: &LessonSession) -> u64 {
     let step = session.written();
     checksum(&commands_before(session), step, &clauses(step))
@@ -306,7 +306,7 @@ fn clauses(step: &Step) -> Vec<String> {
     marks.map(|(clause, _)| clause.to_string()).collect()
 }
 
-/// Returns a checksum of the commands that lead to a step, of its bet, and of a goal's clauses.
+/// Returns a checksum of the commands that lead to a step, of its question, and of a goal's clauses.
 fn checksum(commands: &[String], step: &Step, goal: &[String]) -> u64 {
     let mut lines = commands.to_vec();
     if let Some(predict) = &step.predict {

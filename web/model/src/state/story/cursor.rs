@@ -2,7 +2,7 @@
 
 use crate::state::{
     lab::Lab,
-    ui::{Sight, level::Level},
+    ui::{Viewpoint, level::Level},
 };
 use engine::{
     lab::insight::{
@@ -48,8 +48,8 @@ impl StoryCursor {
         Some(story_cursor)
     }
 
-    pub fn sight(&self) -> Sight {
-        Sight { level: Level::Member, member: Some(self.story.member) }
+    pub fn viewpoint(&self) -> Viewpoint {
+        Viewpoint { level: Level::Member, member: Some(self.story.member) }
     }
 
     /// The story's first and last moment.

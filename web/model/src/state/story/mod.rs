@@ -10,7 +10,7 @@ use super::{
     lab::{Lab, clock::pace::story_step_ms},
     msg::StoryMsg,
     storage::work::Bookmark,
-    ui::{Sight, level::Level},
+    ui::{Viewpoint, level::Level},
 };
 use cursor::StoryCursor;
 use engine::{lab::insight::story::Story, sim::MomentId};
@@ -87,7 +87,7 @@ impl State {
         });
         self.hold().seek(arrival.map_or(sent, |(id, _)| id));
         if let Some((_, member)) = arrival {
-            self.ui.choose(Sight { level: Level::Member, member: Some(member) });
+            self.ui.choose(Viewpoint { level: Level::Member, member: Some(member) });
         }
     }
 
@@ -95,7 +95,7 @@ impl State {
     pub(super) fn open_story(&mut self, plot: Plot) -> Option<()> {
         self.close_story();
         let playhead = self.lab.clock.playhead(self.lab.timeline());
-        let sight = self.place().sight;
+        let viewpoint = self.place().viewpoint;
         let (copy, story, stand_in) = match plot {
             Plot::Example { story_id, member } => {
                 let PreparedStory { lab, story, stand_in } =
@@ -120,8 +120,8 @@ impl State {
         self.lab.pause();
         let mut cursor = StoryCursor::new(story, &self.lab);
         cursor.go(0, &mut self.lab);
-        self.ui.lead_to(cursor.sight());
-        let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, sight };
+        self.ui.lead_to(cursor.viewpoint());
+        let back = Interrupted { guide: std::mem::take(&mut self.guide), lab, playhead, viewpoint };
         self.guide = Guide::Story(Box::new(StorySession {
             plot,
             cursor,
@@ -147,7 +147,7 @@ impl State {
             None => self.lab.return_to(back.playhead),
         }
         self.lab.clock.playback.jump();
-        self.show_sight(back.sight);
+        self.show_viewpoint(back.viewpoint);
     }
 
     /// Returns the run that a command goes to. An example leaves you its cluster, and a look at your own request ends.
@@ -165,9 +165,9 @@ impl State {
     /// Closes the story, but stays at its level and member.
     pub(super) fn close_story_in_place(&mut self) {
         if self.guide.story_session().is_some() {
-            let sight = self.ui.sight();
+            let viewpoint = self.ui.viewpoint();
             self.close_story();
-            self.ui.choose(sight);
+            self.ui.choose(viewpoint);
         }
     }
 

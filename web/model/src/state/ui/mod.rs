@@ -77,7 +77,7 @@ pub enum Why {
 
 /// A level, and the member that it's about.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Sight {
+pub struct Viewpoint {
     pub level: Level,
     pub member: Option<MachineId>,
 }
@@ -96,13 +96,13 @@ impl UiState {
         if self.level == Level::Cluster { self.as_table } else { self.options.tables }
     }
 
-    pub fn sight(&self) -> Sight {
-        Sight { level: self.level, member: self.member.filter(|_| self.level.has_member()) }
+    pub fn viewpoint(&self) -> Viewpoint {
+        Viewpoint { level: self.level, member: self.member.filter(|_| self.level.has_member()) }
     }
 
     /// Shows what an example or a lesson wants you to see, and nothing else.
-    pub fn lead_to(&mut self, sight: Sight) {
-        self.choose(sight);
+    pub fn lead_to(&mut self, viewpoint: Viewpoint) {
+        self.choose(viewpoint);
         self.is_chosen = false;
         self.why = None;
         self.has_typed = false;
@@ -110,11 +110,11 @@ impl UiState {
     }
 
     /// Shows what the visitor has chosen.
-    pub fn choose(&mut self, sight: Sight) {
-        self.level = sight.level;
-        self.member = sight.member;
-        if sight.level.is_overview() {
-            self.overview = sight.level;
+    pub fn choose(&mut self, viewpoint: Viewpoint) {
+        self.level = viewpoint.level;
+        self.member = viewpoint.member;
+        if viewpoint.level.is_overview() {
+            self.overview = viewpoint.level;
         }
         self.is_chosen = true;
         self.has_acted_here = false;
@@ -130,7 +130,7 @@ impl UiState {
     /// Opens a member. A close-up or a tool that is about one member stays, and switches to this one.
     pub fn show_member(&mut self, id: MachineId) {
         let level = if self.level.has_member() { self.level } else { Level::Member };
-        self.choose(Sight { level, member: Some(id) });
+        self.choose(Viewpoint { level, member: Some(id) });
         // the journal's filters don't depend on the member
         let journal = std::mem::take(&mut self.options.journal);
         self.options = Options { journal, ..Options::default() };

@@ -31,7 +31,7 @@ words! {
         leave: "Leave the lesson";
         to_step: "Start this step again";
         step(number: usize, title: &str): "{number}: {title}";
-        /// In a lecture hall and in a frame, on the button that shows the step’s paragraphs.
+        /// In a presentation and in a frame, on the button that shows the step’s paragraphs.
         text: "Text";
         see: "See what happens";
         skip: "Skip";
@@ -44,7 +44,7 @@ words! {
         runs(version: &str): "This lesson runs etcd {version}.";
         log_of(member: &str): "{member} logs";
         /// Next to the answer that the reader chose.
-        bet: "your guess";
+        guess: "your guess";
         so: "what happened";
         /// For screen readers.
         result(answer: &str): "What happened: {answer}";

@@ -81,11 +81,11 @@ fn the_qr_code_has_no_notes() {
     assert_eq!(captions(&phone), captions(&tab));
     assert!(phone.session().lesson.steps.iter().all(|step| step.text.is_empty()));
 
-    let hall = Tab::open("lesson=how-etcd-works.7&hall");
-    let mut phone = Tab::open(&hall.state.shortest_link().expect("a link"));
+    let presented = Tab::open("lesson=how-etcd-works.7&hall");
+    let mut phone = Tab::open(&presented.state.shortest_link().expect("a link"));
     phone.turn_page(true);
     phone.reload();
-    assert!(phone.state.hides_notes && !hall.state.hides_notes);
+    assert!(phone.state.hides_notes && !presented.state.hides_notes);
 }
 
 #[test]

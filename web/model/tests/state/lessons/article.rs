@@ -36,7 +36,7 @@ fn figure(state: &State) -> String {
         timeline.digest(),
         timeline.cursor(),
         timeline.now(),
-        answers.bet,
+        answers.guess,
         answers.correct_choices,
         answers.reached,
         state.figure_control()
@@ -48,7 +48,7 @@ fn scroll_to(tab: &mut Tab, step: usize) {
 }
 
 #[test]
-fn only_a_lesson_outside_a_hall_and_a_frame_is_an_article() {
+fn only_a_lesson_outside_a_presentation_and_a_frame_is_an_article() {
     for (address, is_article) in [
         ("lesson=build-etcd.3", true),
         ("lesson=half-an-hour", true),
@@ -145,7 +145,7 @@ fn an_early_guess_plays_the_commands_and_then_the_result() {
     // the guess is made
     send(&mut tab, ArticleMsg::Guess(Some(1)));
     tab.wait(60_000.0);
-    assert_eq!(tab.session().answers.bet, Some(0));
+    assert_eq!(tab.session().answers.guess, Some(0));
     assert_eq!(tab.session().answers.correct_choices, Some(vec![false, true, false]));
 
     send(&mut tab, ArticleMsg::Slide(0));
@@ -202,7 +202,7 @@ fn a_result_that_is_left_while_it_plays_gets_its_marks() {
     for state in [&tab.state, &tab.beside("lesson=build-etcd.1").state] {
         let still = state.still(12).expect("a still");
         let answers = &still.guide.session().expect("a lesson").answers;
-        assert_eq!(answers.bet, Some(1));
+        assert_eq!(answers.guess, Some(1));
         assert_eq!(answers.correct_choices, Some(vec![false, true, false]));
     }
 }

@@ -16,19 +16,19 @@ fn the_trouble_waits_for_its_button_and_the_clock_stops_after_it() {
     tab.lesson(LessonMsg::Cause);
     tab.wait(PLAYED_MS);
     assert!(tab.session().phase() != Phase::BeforeTrouble && !tab.state.is_playing());
-    assert_eq!(leader(&tab), None, "the election is the bet's answer");
+    assert_eq!(leader(&tab), None, "the election is the question's answer");
 }
 
 #[test]
-fn a_reload_keeps_the_bet_and_gives_nothing_away() {
+fn a_reload_keeps_the_guess_and_gives_nothing_away() {
     let mut tab = Tab::open("lesson=build-etcd.5&figure=2");
     tab.lesson(LessonMsg::Cause);
     tab.wait(PLAYED_MS);
-    tab.lesson(LessonMsg::Bet(1));
+    tab.lesson(LessonMsg::Guess(1));
     tab.reload();
     tab.lesson(LessonMsg::Cause);
     tab.wait(PLAYED_MS);
 
-    assert_eq!(tab.session().answers.bet, Some(1));
+    assert_eq!(tab.session().answers.guess, Some(1));
     assert_eq!(tab.state.lab.timeline().world().leader(), None);
 }

@@ -50,15 +50,15 @@ fn a_task_comes_back_with_its_ticks_after_a_step_back_a_reload_and_a_closed_tab(
 }
 
 #[test]
-fn a_bet_is_kept_for_a_reader_but_not_for_a_lecture() {
+fn a_guess_is_kept_for_a_reader_but_not_for_a_lecture() {
     let mut tab = Tab::open("lesson=01-three-machines.2");
-    tab.lesson(LessonMsg::Bet(1));
+    tab.lesson(LessonMsg::Guess(1));
     tab.lesson(LessonMsg::See);
     tab.wait(1000.0);
     tab.reload();
     tab.wait(15_000.0);
     let later = tab.beside("lesson=01-three-machines.2");
-    assert!(later.session().answers.bet == Some(1) && !later.session().is_undecided());
+    assert!(later.session().answers.guess == Some(1) && !later.session().is_undecided());
     assert!(tab.beside("lesson=01-three-machines.2&hall").session().is_undecided());
 }
 

@@ -118,7 +118,7 @@ fn live(props: &SectionProps, session: &LessonSession, prose: &Prose, on: &Callb
                 if is_open && offers_answer {
                     <p class="show-answer"><button class="link" onclick={send(&guess, None)}>{ words.lesson.show_answer }</button></p>
                 }
-                <p class="unseen spoken-bet" role="status">{ question::spoken_result(*words, session) }</p>
+                <p class="unseen spoken-result" role="status">{ question::spoken_result(*words, session) }</p>
             </>
         }
     });

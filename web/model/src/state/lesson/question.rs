@@ -1,5 +1,5 @@
 //! How the answer to a lesson's question plays: which moment decides it, where it stops, and which
-//! steps are slowed down. The code calls such a question a bet.
+//! steps are slowed down.
 
 use crate::state::lab::{
     Excerpt, Lab,
@@ -13,11 +13,11 @@ use engine::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The moments of a bet's result. Browsers store this.
+/// The moments of a question's result. Browsers store this.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Plan {
     pub start: MomentId,
-    /// The event that decides the bet.
+    /// The event that decides the question.
     pub decisive: MomentId,
     /// The picture that proves the answer.
     pub end: MomentId,
@@ -31,7 +31,7 @@ impl Plan {
 
         let Some(decisive) = turning_point(timeline, clause, since, last_action, last) else {
             let turned = if matches!(clause, Clause::Answer(_) | Clause::Says(_)) {
-                // an earlier request got the same answer, but the bet is about the last one
+                // an earlier request got the same answer, but the question is about the last one
                 turning_point(timeline, &Clause::Answered, since, last_action, last)
             } else {
                 turning_point(timeline, clause, since, since, last_action)

@@ -5,7 +5,7 @@ use e2e::{
     browser::Answer,
     course::written,
     lab::{READY, run},
-    sight::HALL,
+    sight::PROJECTOR,
     story::{choose, type_line},
     words::EN,
 };
@@ -19,7 +19,7 @@ const PLACE: &str = "(story => [[...document.querySelectorAll('.dot')].findIndex
 async fn opened(address: &str) -> Answer<(Site, Browser)> {
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.fast_forward().await?;
-    browser.viewport(HALL.0).await?;
+    browser.viewport(PROJECTOR.0).await?;
     browser.prefers(Scheme::Light, true).await?;
     browser.open(&format!("{}#{address}", site.url)).await?;
     browser.until(READY).await?;
@@ -54,7 +54,7 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
     };
     let (_site, browser) = opened(&format!("lesson={}&hall", lesson.name)).await?;
     browser.until("!!document.querySelector('[data-present] .lesson')").await?;
-    let (mut bets, mut results, mut solved) = (vec![], vec![], vec![]);
+    let (mut questions, mut results, mut solved) = (vec![], vec![], vec![]);
     for _ in 0..100 {
         super::class::page_down(&browser).await?;
         let step = browser.eval(&format!("{PLACE}[0]")).await?;
@@ -62,16 +62,19 @@ async fn a_remote_control_steps_through_a_lesson_and_shows_every_result() -> Ans
         if step == 0 {
             break;
         }
-        assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step}");
+        assert_eq!(browser.faults(PROJECTOR.1).await?, [""; 0], "step {step}");
         let has_result = is_visible(&browser, ".choice-row.true").await?;
-        bets.extend((!has_result && is_visible(&browser, ".predict").await?).then_some(step));
+        questions.extend((!has_result && is_visible(&browser, ".predict").await?).then_some(step));
         results.extend(has_result.then_some(step));
         solved.extend(is_visible(&browser, ".goal.done").await?.then_some(step));
     }
-    bets.dedup();
+    questions.dedup();
     results.dedup();
     solved.dedup();
-    assert_eq!([bets, results, solved], [has("\npredict:"), has("\npredict:"), has("\ngoal:")]);
+    assert_eq!(
+        [questions, results, solved],
+        [has("\npredict:"), has("\npredict:"), has("\ngoal:")]
+    );
     browser.until("!document.querySelector('.lesson') && location.hash === '#hall'").await?;
     browser.assert_quiet().await
 }
@@ -88,7 +91,7 @@ async fn a_remote_control_steps_through_the_examples_and_back() -> Answer {
         assert!(steps > 5, "{name}");
         for step in 1..=steps {
             assert_eq!(browser.eval(&format!("{PLACE}[2]")).await?, step, "{name}");
-            assert_eq!(browser.faults(HALL.1).await?, [""; 0], "step {step} of {name}");
+            assert_eq!(browser.faults(PROJECTOR.1).await?, [""; 0], "step {step} of {name}");
             assert!(is_visible(&browser, ".say h1").await?, "step {step} of {name}");
             press(&browser, "PageDown").await?;
         }
@@ -122,7 +125,7 @@ async fn a_remote_control_works_after_a_command_and_one_key_shows_the_text() -> 
     browser.until("!document.querySelector('.detour')").await?;
     browser.press("PageDown").await?;
     browser.until("!!document.querySelector('.choice-row.true')").await?;
-    // back to the bet, and then to the step before
+    // back to the question, and then to the step before
     assert_eq!(press(&browser, "PageUp").await?.0, 2);
     assert!(is_visible(&browser, ".see").await?);
     assert_eq!(press(&browser, "PageUp").await?.0, 1);
@@ -152,7 +155,7 @@ async fn free_play_is_a_slide_whose_verbs_appear_under_the_pointer() -> Answer {
     browser.sees("p.request", "put pet cat → OK").await?;
     browser.assert_in_sight("p.request samp", "OK").await?;
     assert_eq!(browser.eval(CONTROLS).await?, 0);
-    assert_eq!(browser.faults(HALL.1).await?, [""; 0]);
+    assert_eq!(browser.faults(PROJECTOR.1).await?, [""; 0]);
 
     browser.point_and_click(".client-card p.request code", "").await?;
     browser.point_and_click(".verbs button", "del").await?;

@@ -53,7 +53,7 @@ fn check_sections(check: impl Fn(&mut State, &FigurePlan) -> Result<(), String>)
         for (at, plan) in FigurePlan::of_lesson(tab.session()).iter().enumerate() {
             let mut still = tab.state.still(at).expect("a still");
             let fault = check(&mut still, plan).err();
-            let address = still.guide.session().expect("a lesson").address();
+            let address = still.stage.guide.session().expect("a lesson").address();
             faults.extend(fault.map(|fault| format!("{address}: {fault}")));
             sections += 1;
         }
@@ -73,7 +73,7 @@ fn at_stops(
     check: impl Fn(&mut State) -> Result<(), String>,
 ) -> Result<(), String> {
     check(state)?;
-    let count = state.figure_control().expect("a figure").stops.len();
+    let count = state.stage.figure_control().expect("a figure").stops.len();
     for stop in (0..count).filter(|it| it % sweep::size(3, 1) == 0 || it + 1 == count) {
         send(state, ArticleMsg::Slide(stop));
         check(state).map_err(|fault| format!("stop {stop}: {fault}"))?;
@@ -83,31 +83,31 @@ fn at_stops(
 
 /// Checks that the picture needs no more room than the figure had before anything played.
 fn check_size(state: &mut State, plan: &FigurePlan) -> Result<(), String> {
-    let members = state.lab.timeline().world().machines().count();
+    let members = state.stage.lab.timeline().world().machines().count();
     if members > plan.members {
         return Err(format!("{members} members, and the plan has {}", plan.members));
     }
 
     for window in &WINDOWS {
         let width = size::width(window.width);
-        size::fit_stage(state, plan, width);
-        let stage = state.ui.stage.size();
+        size::fit_stage(&mut state.stage, plan, width);
+        let stage = state.stage.ui.stage.size();
         if stage != (width as u32, size::height(plan, None, width) as u32) {
             return Err(format!("the stage has become {stage:?}"));
         }
 
         // these two have a line above their picture
-        let room = match state.ui.level {
-            Level::Part(_) if model::present::stage::omitted(state).details => {
+        let room = match state.stage.ui.level {
+            Level::Part(_) if model::present::stage::omitted(&state.stage).details => {
                 (stage.0 as i32, stage.1 as i32)
             }
             Level::Part(_) | Level::Lanes => visible_room(stage).0,
             _ => (stage.0 as i32, stage.1 as i32),
         };
         // a tool has no scene, and its lists scroll
-        let scene = FigurePainter::new(Words::EN, Theme::estimated()).scene(state, room);
+        let scene = FigurePainter::new(Words::EN, Theme::estimated()).scene(&state.stage, room);
         if let Some(scene) = scene.filter(|it| it.width > room.0 || it.height > room.1) {
-            let (level, size) = (state.ui.level, (scene.width, scene.height));
+            let (level, size) = (state.stage.ui.level, (scene.width, scene.height));
             return Err(format!("{level:?} needs {size:?}, and has {room:?}"));
         }
     }
@@ -136,7 +136,7 @@ fn every_figure_fits_the_window_with_its_control() {
 fn every_figure_keeps_its_height_from_start_to_end() {
     check_sections(|state, plan| {
         let check = |state: &mut State| {
-            let control = state.figure_control().expect("a figure");
+            let control = state.stage.figure_control().expect("a figure");
             if !plan.has_control && (control.run.is_some() || control.stops.len() > 1) {
                 return Err("its control has no room".into());
             }
@@ -144,7 +144,7 @@ fn every_figure_keeps_its_height_from_start_to_end() {
         };
         at_stops(state, check)?;
 
-        let session = state.guide.session().expect("a lesson").clone();
+        let session = state.stage.guide.session().expect("a lesson").clone();
         for position in 0..session.knob().map_or(0, |knob| knob.positions.len()) {
             state.update(Msg::Lesson(LessonMsg::Knob(position)), 0.0);
             check(state).map_err(|fault| format!("position {position}: {fault}"))?;
@@ -166,22 +166,23 @@ fn every_figure_keeps_its_height_from_start_to_end() {
 fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
     check_sections(|state, plan| {
         // the lanes are about what has happened, and a story follows one request through several sections
-        let has_members = matches!(state.ui.level, Level::Cluster | Level::Rows | Level::Member);
-        if !has_members || state.guide.story_cursor().is_some() {
+        let has_members =
+            matches!(state.stage.ui.level, Level::Cluster | Level::Rows | Level::Member);
+        if !has_members || state.stage.guide.story_cursor().is_some() {
             return Ok(());
         }
 
-        size::fit_stage(state, plan, size::width(WINDOWS[0].width));
-        let frame = cluster::frame(state.lab.timeline());
+        size::fit_stage(&mut state.stage, plan, size::width(WINDOWS[0].width));
+        let frame = cluster::frame(state.stage.lab.timeline());
         let Picture { rows, scene, .. } = web::views::pictures::stage::picture(
             Words::EN,
             Theme::estimated(),
-            state,
+            &state.stage,
             &frame,
             &mut Disks::default(),
         );
-        let began = state.guide.session().and_then(|it| it.answers.began).expect("its start");
-        let before = state.lab.timeline().world_at(began);
+        let began = state.stage.guide.session().and_then(|it| it.answers.began).expect("its start");
+        let before = state.stage.lab.timeline().world_at(began);
         let was_waiting = |request: &Request| {
             before
                 .client(request.client)
@@ -201,7 +202,7 @@ fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
                 .iter()
                 .any(|it| matches!(it.role, Role::Candidate | Role::PreCandidate));
         let has_tally = scene.elements.iter().any(|it| it.id.kind.is_tally());
-        if has_tally && !is_counting && state.lab.timeline().cursor() == began {
+        if has_tally && !is_counting && state.stage.lab.timeline().cursor() == began {
             return Err("it has a tally".into());
         }
         Ok(())
@@ -211,7 +212,7 @@ fn no_figure_opens_with_a_tag_or_a_tally_of_the_step_before() {
 #[test]
 fn an_open_questions_figure_and_caption_give_nothing_away() {
     check_sections(|state, _| {
-        let session = state.guide.session().expect("a lesson").clone();
+        let session = state.stage.guide.session().expect("a lesson").clone();
         let Some(predict) = &session.step().predict else { return Ok(()) };
         let (asked, _) =
             play::scene_after(&session.lesson, session.earlier_steps(), session.step());
@@ -226,13 +227,14 @@ fn an_open_questions_figure_and_caption_give_nothing_away() {
             }
         }
         at_stops(state, |state| {
-            let (timeline, control) = (state.lab.timeline(), state.figure_control().expect("one"));
-            let caption = caption_text(Words::EN, state, Caption::new(state, &control), "");
-            let is_lit = Highlight::of_step(state).is_some_and(|it| it.proven.is_some());
+            let (timeline, control) =
+                (state.stage.lab.timeline(), state.stage.figure_control().expect("one"));
+            let caption = caption_text(Words::EN, state, Caption::new(&state.stage, &control), "");
+            let is_lit = Highlight::of_step(&state.stage).is_some_and(|it| it.proven.is_some());
             let has_run_on = timeline.acts().len() > asked.acts().len()
                 || session.figure().until.is_none() && timeline.cursor() > asked.cursor();
             let is_told = caption.contains(right.trim_end_matches('.'));
-            if !state.mode().step.hides_outcome || is_lit || has_run_on || is_told {
+            if !state.stage.mode().step.hides_outcome || is_lit || has_run_on || is_told {
                 return Err(format!("lit {is_lit}, run on {has_run_on}, caption {caption:?}"));
             }
             Ok(())
@@ -243,14 +245,14 @@ fn an_open_questions_figure_and_caption_give_nothing_away() {
 #[test]
 fn the_request_that_a_task_prepares_never_solves_it_alone() {
     check_sections(|state, _| {
-        if !state.mode().step.has_task {
+        if !state.stage.mode().step.has_task {
             return Ok(());
         }
-        let line = state.composed();
+        let line = state.stage.prompt().composed();
         state.update(Msg::Submit { advised: None }, 0.0);
-        state.run_script("run 2s");
+        state.input().run_script("run 2s");
         state.advance(0.0, || false);
-        let is_solved = state.guide.session().is_some_and(|it| it.phase() == Phase::Solved);
+        let is_solved = state.stage.guide.session().is_some_and(|it| it.phase() == Phase::Solved);
         if is_solved { Err(format!("`{line}` solves it")) } else { Ok(()) }
     });
 }

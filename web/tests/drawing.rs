@@ -39,10 +39,10 @@ pub fn of_timeline(
 }
 
 pub fn of_state(words: Words, state: &State, room: Room, has_handles: bool) -> Picture {
-    let figure = present::stage::figure(state);
+    let figure = present::stage::figure(&state.stage);
     let mut options =
-        present::stage::options(words.pictures(), Theme::estimated(), state, &figure, room);
+        present::stage::options(words.pictures(), Theme::estimated(), &state.stage, &figure, room);
     options.handles.take_if(|_| !has_handles);
-    let frame = frame(state.lab.timeline());
-    stage::picture_with(state, &frame, room, &options, &mut Disks::default())
+    let frame = frame(state.stage.lab.timeline());
+    stage::picture_with(&state.stage, &frame, room, &options, &mut Disks::default())
 }

@@ -35,8 +35,9 @@ fn the_editor_lists_each_slide_and_cuts_no_text() {
     let mut tab = Tab::open("");
     let file = include_str!("../model/tests/state/demos/640cb80e.md");
     tab.lesson(LessonMsg::File("demo.md".into(), file.into()));
-    let html =
-        render::<Page>(PageProps { content: editor(Words::EN, &tab.state, &Callback::noop()) });
+    let html = render::<Page>(PageProps {
+        content: editor(Words::EN, &tab.state.stage, &Callback::noop()),
+    });
 
     let count = |text| html.matches(text).count();
     assert_eq!(
@@ -64,7 +65,7 @@ fn the_editor_and_the_files_draw_the_same_elements() {
         tab.script("put x 1; isolate n1; request c2 put x 2 --endpoints=n1; run 4s");
         tab.script("put x 3 --endpoints=n2; heal; run 2s");
         tab.send(Msg::Show(level));
-        let deck = deck::of_run(&mut tab.state, "Mine", |claim| Words::EN.caption(claim));
+        let deck = deck::of_run(&mut tab.state.stage, "Mine", |claim| Words::EN.caption(claim));
         let deck = Rc::new(deck.expect("a demo"));
         tab.send(Msg::Deck(DeckMsg::Made(deck.clone())));
 

@@ -75,7 +75,7 @@ fn a_storys_film_has_the_pages_headlines_and_the_clients_answer() {
         assert_eq!(title, SlideCaption::of_step(Words::EN, &tab.state).title);
         tab.send(Msg::Story(StoryMsg::Next));
     }
-    assert!(tab.state.guide.story_cursor().is_some_and(|it| !it.has_more()));
+    assert!(tab.state.stage.guide.story_cursor().is_some_and(|it| !it.has_more()));
 
     let lines = frames.iter().flat_map(|frame| &frame.slide.footer);
     let puts = lines.filter(|line| line.source.starts_with("$ put pet owl"));
@@ -103,7 +103,7 @@ fn a_lessons_film_plays_its_question_and_ends() {
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("exam.md".into(), format!("{EXAM}\n## The end\nTry it.\n").into()));
     let frames = Vec::from_iter(film(&tab, ExportScope::AllSteps).take(2000));
-    let steps = &tab.state.guide.session().expect("a lesson").lesson.steps;
+    let steps = &tab.state.stage.guide.session().expect("a lesson").lesson.steps;
     assert_eq!(titles(&frames), Vec::from_iter(steps.iter().map(|step| &step.title)));
     assert!(frames.iter().any(|frame| frame.slide.clock.virtual_us.is_some()));
 

@@ -1,8 +1,10 @@
 //! What an article's figures say about the saved index, the quota, changes of members, and named clients.
 
 use crate::support::{tab::Tab, words::EN};
-use figures::read::closeup::pages::PageUse;
-use figures::scene::{Element, ElementKind, Inner, Rect, Scene, Style, Theme};
+use figures::{
+    read::closeup::pages::PageUse,
+    scene::{Element, ElementKind, Inner, Rect, Scene, Style, Theme},
+};
 use model::{
     present::figure::FigurePlan,
     state::msg::{ArticleMsg, LessonMsg, Msg},
@@ -27,12 +29,12 @@ fn end(head: &str, commands: &str, directions: &str, width: i32) -> Scene {
     tab.lesson(LessonMsg::File("figure.md".into(), text.into()));
     let room = (width, size::height(&FigurePlan::of_lesson(tab.session())[1], None, width));
     let mut state = tab.state.still(1).expect("a still");
-    let stops = state.figure_control().expect("a figure").stops.len();
+    let stops = state.stage.figure_control().expect("a figure").stops.len();
     state.update(Msg::Article(ArticleMsg::Slide(stops - 1)), 0.0);
     state.advance(0.0, || false);
 
     let mut painter = FigurePainter::new(Words::EN, Theme::estimated());
-    let scene = painter.scene(&state, room).expect("a picture");
+    let scene = painter.scene(&state.stage, room).expect("a picture");
     for Element { id, rect, .. } in &scene.elements {
         let is_inside = rect.left >= 0 && rect.right <= room.0 && rect.bottom <= room.1;
         assert!(is_inside, "{id} is at {rect:?}, outside of {room:?}");

@@ -5,8 +5,7 @@ use crate::{
     support::tab::Tab,
 };
 use engine::lab::lesson::{Paragraph, Piece, course::FIRST_LESSON};
-use figures::scene::Link;
-use figures::scene::{Element, ElementKind, Inner};
+use figures::scene::{Element, ElementKind, Inner, Link};
 use model::state::msg::LessonMsg;
 use std::collections::BTreeSet;
 
@@ -44,7 +43,7 @@ fn new_words(tab: &mut Tab, known: &BTreeSet<String>) -> BTreeSet<String> {
         let texts = scene.elements.iter().flat_map(Element::texts);
         words.extend(texts.flat_map(stems).filter(|stem| !known.contains(stem)));
 
-        if tab.state.lab.clock.excerpt_end().is_none() || !tab.state.is_playing() {
+        if tab.state.stage.lab.clock.excerpt_end().is_none() || !tab.state.stage.is_playing() {
             return words;
         }
         tab.wait(FRAME_MS);

@@ -28,7 +28,7 @@ use model::{
     state::{
         lab::{clock::wait::Wait, composer::Composer},
         lesson::session::Phase,
-        msg::{GestureMsg, LessonMsg, Msg},
+        msg::{GestureMsg, LessonMsg, Msg, StoryMsg},
         story::stories::{Plot, StoryId},
         ui::{Room, level::Level},
     },
@@ -55,7 +55,7 @@ impl Tab {
     }
 
     fn request(&mut self, verb: Verb) {
-        self.hand(GestureMsg::Send(self.state.lab.composer.with_verb(verb)));
+        self.hand(GestureMsg::Send(self.state.stage.lab.composer.with_verb(verb)));
         self.wait(12_000.0);
     }
 
@@ -63,15 +63,15 @@ impl Tab {
         web::views::pictures::stage::picture(
             Words::EN,
             Theme::estimated(),
-            &self.state,
-            &frame(self.state.lab.timeline()),
+            &self.state.stage,
+            &frame(self.state.stage.lab.timeline()),
             &mut Disks::default(),
         )
     }
 
     /// Returns the actions in a member's menu.
     fn menu(&self, member: u64) -> Vec<ActionButton> {
-        let frame = frame(self.state.lab.timeline());
+        let frame = frame(self.state.stage.lab.timeline());
         let offer = offer(Words::EN, &frame, Selection::Member(MachineId(member)));
         offer.map(|offer| offer.actions).unwrap_or_default()
     }
@@ -86,7 +86,7 @@ impl Tab {
 
     /// Returns the lines in the client's card.
     fn card(&self) -> Vec<String> {
-        let lab = &self.state.lab;
+        let lab = &self.state.stage.lab;
         let running: Vec<_> = lab.owed().iter().map(|owed| owed.block).collect();
         let lines =
             |block| lab.terminals.scrollback.lines().iter().filter(move |line| line.block == block);
@@ -95,17 +95,17 @@ impl Tab {
     }
 
     fn last_action(&self) -> String {
-        print::action(&self.state.lab.timeline().acts().last().expect("an action").action)
+        print::action(&self.state.stage.lab.timeline().acts().last().expect("an action").action)
     }
 
     pub fn skip(&mut self) -> Wait {
-        let wait = Wait::of(self.state.lab.timeline()).expect("a wait");
+        let wait = Wait::of(self.state.stage.lab.timeline()).expect("a wait");
         self.hand(GestureMsg::Skip(wait));
-        while self.state.lab.is_computing() {
+        while self.state.stage.lab.is_computing() {
             self.wait(10.0);
         }
         // it lands before the event
-        while Wait::of(self.state.lab.timeline()) == Some(wait) {
+        while Wait::of(self.state.stage.lab.timeline()) == Some(wait) {
             self.wait(100.0);
         }
         wait
@@ -115,7 +115,7 @@ impl Tab {
 #[test]
 fn the_preview_of_a_compaction_is_exactly_what_the_engine_removes() {
     let rows = |tab: &Tab| -> Vec<BTreeSet<Revision>> {
-        servers(tab.state.lab.timeline().world())
+        servers(tab.state.stage.lab.timeline().world())
             .map(|it| it.store().rows().map(|row| row.revision).collect())
             .collect()
     };
@@ -138,21 +138,23 @@ fn the_preview_of_a_compaction_is_exactly_what_the_engine_removes() {
                 });
             }
             tab.script("run 200ms");
-            let newest = foremost(tab.state.lab.timeline().world()).unwrap().store().revision();
+            let newest =
+                foremost(tab.state.stage.lab.timeline().world()).unwrap().store().revision();
             let at = (newest - rng.below(6) as i64).max(2);
             tab.hand(GestureMsg::Compose(Composer::default().at_revision(Verb::Compact, at)));
             let preview =
-                Preview::new(tab.state.lab.timeline().world(), &tab.state.lab.composer).unwrap();
+                Preview::new(tab.state.stage.lab.timeline().world(), &tab.state.stage.lab.composer)
+                    .unwrap();
             let promised: BTreeSet<Revision> =
                 preview.rows.iter().map(|row| row.revision).collect();
             let scene = tab.picture().scene;
             let before = rows(&tab);
-            tab.type_line(&tab.state.composed());
+            tab.type_line(&tab.state.stage.prompt().composed());
             tab.script("run 1s");
             for (before, after) in before.iter().zip(rows(&tab)) {
                 assert_eq!(before - &after, promised, "seed {seed}, at {at}");
             }
-            let store = foremost(tab.state.lab.timeline().world()).unwrap().store();
+            let store = foremost(tab.state.stage.lab.timeline().world()).unwrap().store();
             for element in &scene.elements {
                 let ElementKind::Change { key, revision } = &element.id.kind else { continue };
                 let is_gone =
@@ -225,7 +227,11 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                 Some(gesture) => tab.hand(GestureMsg::Picture(gesture)),
                 None => tab.type_line(&random_line(&mut rng, members)),
             }
-            assert!(script::parse(&tab.state.composed()).is_ok(), "{}", tab.state.composed());
+            assert!(
+                script::parse(&tab.state.stage.prompt().composed()).is_ok(),
+                "{}",
+                tab.state.stage.prompt().composed()
+            );
             verbs.extend(tab.last_action().split(' ').next().map(String::from));
             if rng.chance(200)
                 && let Some(action) = tab.menu(1 + rng.below(members)).first()
@@ -268,14 +274,14 @@ fn a_new_member_bridges_no_gap_before_or_after_its_start() {
     assert_eq!(tab.picture().rows.network.sheets.len(), 2);
 
     tab.send(tab.menu(6).remove(0).msg);
-    let groups = frame(tab.state.lab.timeline()).sides.groups;
+    let groups = frame(tab.state.stage.lab.timeline()).sides.groups;
     assert_eq!(Vec::from_iter(groups.iter().map(Vec::len)), [1, 5]);
 }
 
 #[test]
 fn scissors_reconnect_and_undo_leave_other_faults_alone() {
     let faults = |tab: &Tab| {
-        let network = tab.state.lab.timeline().world().network();
+        let network = tab.state.stage.lab.timeline().world().network();
         (BTreeSet::from_iter(network.cuts()), network.holds().count(), network.is_lossy())
     };
     for fault in [
@@ -313,7 +319,7 @@ fn the_plug_returns_to_any_member_by_a_drag_and_by_a_key() {
     let plug = HandleId::Plug.shared();
     let rest = tab.picture().scene.find(&plug).expect("the plug").rect.center();
     tab.tap(&plug);
-    assert_eq!(tab.state.endpoint(), Some(MachineId(1)));
+    assert_eq!(tab.state.stage.prompt().endpoint(), Some(MachineId(1)));
 
     let Picture { scene, gestures, .. } = tab.picture();
     let any = Gesture::Plug(None);
@@ -326,7 +332,7 @@ fn the_plug_returns_to_any_member_by_a_drag_and_by_a_key() {
 fn every_verb_works_for_a_key_that_looks_like_a_flag() {
     let tab = Tab::playing("put -- -k 1");
     let composer = Composer::default().at_member(Some(MachineId(2)));
-    let line = |verb| composer.with_verb(verb).command(tab.state.lab.timeline());
+    let line = |verb| composer.with_verb(verb).command(tab.state.stage.lab.timeline());
     assert_eq!(line(Verb::Delete), "del --endpoints=n2 -- -k");
     assert!(Verb::ALL.iter().all(|verb| script::parse(&line(*verb)).is_ok()));
 }
@@ -337,7 +343,11 @@ fn a_put_can_be_sent_many_times_and_only_the_last_one_answers() {
     let put = Composer::default().with_verb(Verb::Put).at_member(Some(MachineId(2)));
     tab.hand(GestureMsg::Send(Composer { extra_puts: 499, ..put }));
     tab.wait(10_000.0);
-    assert!(servers(tab.state.lab.timeline().world()).map(|it| it.store().revision()).eq([502; 5]));
+    assert!(
+        servers(tab.state.stage.lab.timeline().world())
+            .map(|it| it.store().revision())
+            .eq([502; 5])
+    );
     assert_eq!(tab.card(), ["etcdctl put 'two words' dog --endpoints=n2", "OK"]);
 }
 
@@ -370,7 +380,8 @@ fn of_two_late_answers_the_newer_one_is_last() {
 #[test]
 fn with_authentication_on_no_request_without_a_user_is_suggested() {
     let mut tab = Tab::playing("put a 1; user add root:r; user grant-role root root");
-    let suggestion = |tab: &Tab| experiment::next(tab.state.lab.timeline(), &Composer::default());
+    let suggestion =
+        |tab: &Tab| experiment::next(tab.state.stage.lab.timeline(), &Composer::default());
     assert!(suggestion(&tab).is_some());
     tab.script("auth enable; put a 2");
     assert_eq!(suggestion(&tab), None);
@@ -392,15 +403,15 @@ fn a_partition_that_cuts_nothing_says_so() {
 #[test]
 fn the_prompt_offers_a_read_after_a_write_and_then_a_fresh_value() {
     let mut tab = Tab::playing("put 'two words' cat --endpoints n2");
-    assert_eq!(tab.state.composed(), "get \"two words\"");
-    tab.type_line(&tab.state.composed());
-    assert_eq!(tab.state.composed(), "put \"two words\" dog");
+    assert_eq!(tab.state.stage.prompt().composed(), "get \"two words\"");
+    tab.type_line(&tab.state.stage.prompt().composed());
+    assert_eq!(tab.state.stage.prompt().composed(), "put \"two words\" dog");
     tab.hand(GestureMsg::Adjust(Composer::default().at_member(Some(MachineId(5)))));
     tab.type_line("del other");
     assert_eq!(tab.last_action(), "del other --endpoints=n5");
-    let id = tab.state.lab.timeline().world().member_at(MachineId(5));
+    let id = tab.state.stage.lab.timeline().world().member_at(MachineId(5));
     tab.script(&format!("run 6s; member remove {id:x}; run 3s"));
-    assert_eq!(tab.state.endpoint(), None);
+    assert_eq!(tab.state.stage.prompt().endpoint(), None);
 }
 
 #[test]
@@ -408,17 +419,18 @@ fn after_a_cut_time_holds_and_the_suggestions_lead_through_both_sides() {
     use Experiment::*;
     let mut tab = Tab::playing("put pet cat");
     tab.by_hand("partition n2 n3");
-    let cut = tab.state.lab.timeline().now();
+    let cut = tab.state.stage.lab.timeline().now();
     tab.wait(60_000.0);
-    assert!(tab.state.lab.timeline().now().since(cut) <= Time::from_ms(300));
+    assert!(tab.state.stage.lab.timeline().now().since(cut) <= Time::from_ms(300));
     for expected in
         [WriteInMinority, WriteInMajority, ReadInMinority, ReadSerializably, ReadInMajority]
     {
         let (experiment, request) =
-            experiment::next(tab.state.lab.timeline(), &tab.state.lab.composer).unwrap();
+            experiment::next(tab.state.stage.lab.timeline(), &tab.state.stage.lab.composer)
+                .unwrap();
         assert_eq!(experiment, expected);
         tab.hand(GestureMsg::Send(request));
-        assert!(tab.state.lab.clock.held_leader(tab.state.lab.timeline()).is_none());
+        assert!(tab.state.stage.lab.clock.held_leader(tab.state.stage.lab.timeline()).is_none());
         tab.wait(9000.0);
         if experiment == WriteInMinority {
             assert_eq!(tab.skip(), Wait::Election);
@@ -440,9 +452,11 @@ fn a_lease_can_be_skipped_to_its_end_once_nothing_renews_it() {
     let mut tab = Tab::playing("put pet cat");
     tab.request(Verb::Lease);
     tab.request(Verb::Lease);
-    let Some(Wait::Expiry(lease)) = Wait::of(tab.state.lab.timeline()) else { panic!("no lease") };
+    let Some(Wait::Expiry(lease)) = Wait::of(tab.state.stage.lab.timeline()) else {
+        panic!("no lease")
+    };
     tab.script(&format!("c2: lease keep-alive {lease:x}; run 40s"));
-    assert_eq!(Wait::of(tab.state.lab.timeline()), None);
+    assert_eq!(Wait::of(tab.state.stage.lab.timeline()), None);
     assert_eq!(tab.script("get pet"), "pet\ndog");
     tab.by_hand("pause c2");
     tab.skip();
@@ -453,10 +467,12 @@ fn a_lease_can_be_skipped_to_its_end_once_nothing_renews_it() {
 fn an_undone_gesture_is_replaced_by_the_next() {
     let mut tab = Tab::playing("put pet cat");
     tab.by_hand("crash n1");
-    assert_eq!(tab.state.lab.timeline().branches().len(), 1);
+    assert_eq!(tab.state.stage.lab.timeline().branches().len(), 1);
     tab.hand(GestureMsg::Undo);
     tab.request(Verb::Delete);
-    assert!(servers(tab.state.lab.timeline().world()).map(|it| it.store().revision()).eq([3; 5]));
+    assert!(
+        servers(tab.state.stage.lab.timeline().world()).map(|it| it.store().revision()).eq([3; 5])
+    );
 }
 
 #[test]
@@ -465,7 +481,7 @@ fn an_undone_request_is_not_waited_for_and_takes_no_other_answer() {
     tab.type_line("get pet");
     tab.hand(GestureMsg::Undo);
     tab.by_hand("crash n1");
-    assert_eq!(tab.state.lab.owed().len(), 0);
+    assert_eq!(tab.state.stage.lab.owed().len(), 0);
     tab.request(Verb::Delete);
     assert_eq!(tab.terminal().iter().filter(|line| line.trim() == "1").count(), 1);
 }
@@ -497,11 +513,11 @@ fn all_copies_of_a_write_light_up_but_not_its_rival_at_the_same_index() {
         [1; 2]
     );
 
-    let timeline = tab.state.lab.timeline();
+    let timeline = tab.state.stage.lab.timeline();
     let put = timeline.acts().last().unwrap().moment;
     let write = subject::write(timeline.world(), Subject::Revision(2));
-    tab.hand(GestureMsg::Story { write, otherwise: StoryId::Get });
-    assert_eq!(tab.state.guide.story_session().unwrap().plot, Plot::Recorded(put));
+    tab.send(Msg::Story(StoryMsg::About { write, otherwise: StoryId::Get }));
+    assert_eq!(tab.state.stage.guide.story_session().unwrap().plot, Plot::Recorded(put));
 }
 
 #[test]
@@ -517,12 +533,12 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
             .into_iter()
             .for_each(|msg| tab.lesson(msg));
         let seen = |tab: &Tab| {
-            let guide = &tab.state.guide;
+            let guide = &tab.state.stage.guide;
             let question =
                 guide.session().map(|it| (it.answers.guess, it.answers.correct_choices.clone()));
             (
-                tab.state.place(),
-                tab.state.lab.timeline().digest(),
+                tab.state.stage.place(),
+                tab.state.stage.lab.timeline().digest(),
                 guide.story_cursor().map(|it| it.done),
                 question,
             )
@@ -530,24 +546,30 @@ fn a_detour_is_shared_and_page_down_returns_to_its_step() {
         tab.lesson(LessonMsg::Skip);
         let before = seen(&tab);
         tab.hand(GestureMsg::Adjust(Composer::default()));
-        assert_eq!(tab.state.lab.timeline().digest(), before.1, "{address}");
+        assert_eq!(tab.state.stage.lab.timeline().digest(), before.1, "{address}");
         tab.by_hand("isolate n1");
         tab.request(Verb::Put);
-        assert!(tab.state.is_playing() && !tab.state.own_run().has_actions(), "{address}");
+        assert!(
+            tab.state.stage.is_playing() && !tab.state.stage.own_run().has_actions(),
+            "{address}"
+        );
         tab.send(Msg::Pause);
         assert_eq!(
-            Tab::open(&tab.share()).state.lab.timeline().digest(),
-            tab.state.lab.timeline().digest()
+            Tab::open(&tab.share()).state.stage.lab.timeline().digest(),
+            tab.state.stage.lab.timeline().digest()
         );
         tab.send(tab.state.remote(true).unwrap());
-        assert_eq!((seen(&tab), tab.state.guide.detour()), (before, None), "{address}");
+        assert_eq!((seen(&tab), tab.state.stage.guide.detour()), (before, None), "{address}");
     }
 }
 
 #[test]
 fn gestures_solve_a_task() {
     // only an article prepares the write, because it has no other verb in sight
-    assert_eq!(Tab::open("lesson=01-three-machines.4&hall").state.composed(), "get pet");
+    assert_eq!(
+        Tab::open("lesson=01-three-machines.4&hall").state.stage.prompt().composed(),
+        "get pet"
+    );
     let mut tab = Tab::open("lesson=01-three-machines.4");
     tab.by_hand("restart n3");
     tab.skip();
@@ -558,7 +580,7 @@ fn gestures_solve_a_task() {
     }));
     tab.wait(30_000.0);
     assert!(
-        tab.state.guide.session().unwrap().phase() == Phase::Solved
-            && tab.state.guide.detour().is_none()
+        tab.state.stage.guide.session().unwrap().phase() == Phase::Solved
+            && tab.state.stage.guide.detour().is_none()
     );
 }

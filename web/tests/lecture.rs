@@ -29,7 +29,7 @@ fn open(slide: usize) -> Tab {
 }
 
 fn scene(words: Words, tab: &Tab) -> Scene {
-    FigurePainter::new(words, Theme::estimated()).scene(&tab.state, SLIDE).expect("a picture")
+    FigurePainter::new(words, Theme::estimated()).scene(&tab.state.stage, SLIDE).expect("a picture")
 }
 
 fn text(tab: &Tab) -> String {
@@ -63,7 +63,7 @@ fn every_picture_fits_its_slide_in_both_languages() {
             let (scene, address) = (scene(words, &tab), tab.session().address());
             assert_eq!((scene.width, scene.height), SLIDE, "{address}");
             // in the lanes, a wait lies on its member's bar
-            if tab.state.ui.level != Level::Lanes {
+            if tab.state.stage.ui.level != Level::Lanes {
                 found.extend(faults(&scene).iter().map(|fault| format!("{address}: {fault}")));
             }
         }

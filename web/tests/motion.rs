@@ -34,7 +34,7 @@ fn film(seed: u64, lines: &str) -> (Tab, BTreeMap<PacketId, Sighting>) {
         "cluster 5 --seed={seed} --version=3.7; run until leader; run 6s; put pet cat; run 300ms"
     ));
     tab.send(Msg::Show(Level::Cluster));
-    let world = tab.state.lab.timeline().world();
+    let world = tab.state.stage.lab.timeline().world();
     let leader = world.leader().expect("a leader");
     let mut lines = lines.replace("LEADER", &leader.to_string());
     for (follower, number) in world.machine_ids().filter(|it| *it != leader).zip(1..) {
@@ -48,11 +48,12 @@ fn film(seed: u64, lines: &str) -> (Tab, BTreeMap<PacketId, Sighting>) {
 
     let mut seen = BTreeMap::<PacketId, Sighting>::new();
     for _ in 0..800 {
-        if tab.state.lab.clock.playback.motion() == Motion::Usual {
+        if tab.state.stage.lab.clock.playback.motion() == Motion::Usual {
             break;
         }
         let screen = Screen { real_ms: 0.0, allows_motion: true };
-        let playing = Pacer::default().show_on(screen, Words::EN, tab.picture().scene, &tab.state);
+        let playing =
+            Pacer::default().show_on(screen, Words::EN, tab.picture().scene, &tab.state.stage);
         for element in playing.scene.elements.iter().filter(|it| !it.captions.is_empty()) {
             let Some((id, flight)) = packet(element).zip(element.flight()) else { continue };
             let sighting = seen.entry(id).or_default();
@@ -80,7 +81,7 @@ fn every_vote_that_elects_a_leader_has_words_and_travels_for_a_second() {
     let mut wrong = Vec::new();
     for (seed, lines) in (1..=8).flat_map(|seed| ELECTIONS.map(|lines| (seed, lines))) {
         let (tab, seen) = film(seed, lines);
-        let (timeline, steps) = (tab.state.lab.timeline(), tab.state.lab.steps());
+        let (timeline, steps) = (tab.state.stage.lab.timeline(), tab.state.stage.lab.steps());
         let winner = steps.elections(timeline.cursor() + 1).next_back().expect("a leader").member;
         let rounds = steps.rounds.newest(timeline.cursor()).filter(|it| it.candidate == winner);
         let arrivals = rounds.take(2).flat_map(|round| &round.counted).filter_map(|(moment, _)| {

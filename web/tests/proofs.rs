@@ -69,19 +69,21 @@ const STAGE: (u32, u32) = (924, 558);
 
 fn programs(state: &State) -> ProgramsPicture {
     let size = (STAGE.0 as i32, STAGE.1 as i32);
-    FigurePainter::new(Words::EN, Theme::estimated()).programs(state, size).expect("it has steps")
+    FigurePainter::new(Words::EN, Theme::estimated())
+        .programs(&state.stage, size)
+        .expect("it has steps")
 }
 
 pub fn scene(state: &State) -> Option<Scene> {
     let words = Words::EN;
-    let timeline = state.lab.timeline();
+    let timeline = state.stage.lab.timeline();
     let frame = frame(timeline);
-    let mut scene = match state.ui.level {
+    let mut scene = match state.stage.ui.level {
         Level::Cluster | Level::Rows | Level::Terms | Level::Member => {
             web::views::pictures::stage::picture(
                 words,
                 Theme::estimated(),
-                state,
+                &state.stage,
                 &frame,
                 &mut Disks::default(),
             )
@@ -89,18 +91,18 @@ pub fn scene(state: &State) -> Option<Scene> {
         }
         Level::Part(part) => {
             FigurePainter::new(words, Theme::estimated())
-                .close_up(state, part, room(STAGE, Heading::Tabs).0)?
+                .close_up(&state.stage, part, room(STAGE, Heading::Tabs).0)?
                 .scene
         }
         Level::Programs => programs(state).scene,
         Level::Lanes => FigurePainter::new(words, Theme::estimated())
-            .scene(state, room(STAGE, Heading::Tabs).0)?,
+            .scene(&state.stage, room(STAGE, Heading::Tabs).0)?,
         Level::Tool(_) => return None,
     };
     spotlight::add(
         words,
         &mut scene,
-        &model::present::highlight::Highlight::of_step(state)?,
+        &model::present::highlight::Highlight::of_step(&state.stage)?,
         timeline.world(),
     );
     Some(scene)
@@ -108,9 +110,9 @@ pub fn scene(state: &State) -> Option<Scene> {
 
 /// Checks that each direction of the picture on the stage has found what it names.
 fn check_directions(state: &State) -> Result<(), String> {
-    let session = state.guide.session().expect("a lesson");
+    let session = state.stage.guide.session().expect("a lesson");
     let picture = session.figure();
-    let timeline = state.lab.timeline();
+    let timeline = state.stage.lab.timeline();
     if picture.until.as_ref().is_some_and(|clause| !clause.holds(timeline, timeline.cursor())) {
         return Err("its last moment never comes".into());
     }
@@ -132,13 +134,13 @@ fn check_directions(state: &State) -> Result<(), String> {
 fn watch_result(tab: &mut Tab) -> Result<(), String> {
     const TICK_MS: f64 = 40.0;
     tab.lesson(LessonMsg::See);
-    let session = |tab: &Tab| tab.state.guide.session().expect("a lesson").answers.clone();
+    let session = |tab: &Tab| tab.state.stage.guide.session().expect("a lesson").answers.clone();
     let decisive = session(tab).plan.ok_or("it has no plan")?.decisive;
-    let decided = tab.state.lab.timeline().moment(decisive).expect("it's recorded").at;
+    let decided = tab.state.stage.lab.timeline().moment(decisive).expect("it's recorded").at;
 
     let (mut played_ms, mut seen_ms) = (0.0, 0.0);
     while session(tab).correct_choices.is_none() {
-        let timeline = tab.state.lab.timeline();
+        let timeline = tab.state.stage.lab.timeline();
         let newest = timeline.moment(timeline.cursor()).expect("it's recorded").at;
         if timeline.cursor() >= decisive && newest.since(decided) <= SAME_EVENT {
             seen_ms += TICK_MS;
@@ -153,7 +155,7 @@ fn watch_result(tab: &mut Tab) -> Result<(), String> {
     }
 
     // the last picture stays
-    let end = tab.state.lab.timeline().now();
+    let end = tab.state.stage.lab.timeline().now();
     let is_seen = seen_ms >= 1000.0 || end.since(decided) <= SAME_EVENT;
     is_seen.then_some(()).ok_or("it jumps from its decisive event to its end".into())
 }
@@ -161,12 +163,12 @@ fn watch_result(tab: &mut Tab) -> Result<(), String> {
 /// Plays the open step's solution in real time, and checks that it rests at the goal.
 fn watch_solution(tab: &mut Tab) -> Result<(), String> {
     tab.lesson(LessonMsg::Solve);
-    if !tab.state.is_playing() {
+    if !tab.state.stage.is_playing() {
         return Err("it doesn't play".into());
     }
 
     tab.wait(LONGEST_SOLUTION_MS);
-    let is_over = !tab.state.is_playing() && tab.session().is_at_rest(&tab.state.lab);
+    let is_over = !tab.state.stage.is_playing() && tab.session().is_at_rest(&tab.state.stage.lab);
     is_over.then_some(()).ok_or("it doesn't come to rest at its goal".into())
 }
 
@@ -180,11 +182,11 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
     watch_result(tab)?;
     let state = &tab.state;
     check_directions(state)?;
-    let session = state.guide.session().expect("a lesson");
+    let session = state.stage.guide.session().expect("a lesson");
     let clause = session.proven().ok_or("no answer has come true")?;
-    let timeline = state.lab.timeline();
+    let timeline = state.stage.lab.timeline();
     let since = play::at(&session.lesson, session.step).cursor();
-    if !session.is_at_rest(&state.lab) || !clause.holds(timeline, since) {
+    if !session.is_at_rest(&state.stage.lab) || !clause.holds(timeline, since) {
         return Err(format!("it stops before `{clause}`"));
     }
     if tool_shows(state, clause) {
@@ -213,9 +215,11 @@ fn proof(tab: &mut Tab) -> Result<Proof, String> {
 
 /// Returns true if a tool is open, and shows what a clause says.
 fn tool_shows(state: &State, clause: &Clause) -> bool {
-    let (Level::Tool(tool), Some(member)) = (state.ui.level, state.member()) else { return false };
+    let (Level::Tool(tool), Some(member)) = (state.stage.ui.level, state.stage.member()) else {
+        return false;
+    };
     let tab = model::state::ui::level::Tab::Tool(tool);
-    let (timeline, options) = (state.lab.timeline(), &state.ui.options);
+    let (timeline, options) = (state.stage.lab.timeline(), &state.stage.ui.options);
     let panel =
         Panel::new(timeline, member, tab, options, Subject::default(), &mut Read::default());
     let Some(panel) = panel else { return false };
@@ -229,7 +233,7 @@ fn tool_shows(state: &State, clause: &Clause) -> bool {
 
 /// Returns true if the picture of programs is open, and a client or its wire shows what a clause says.
 fn card_shows(state: &State, clause: &Clause) -> bool {
-    if state.ui.level != Level::Programs {
+    if state.stage.ui.level != Level::Programs {
         return false;
     }
     let ProgramsPicture { view, scene, .. } = programs(state);
@@ -273,8 +277,8 @@ fn in_tools() -> [(&'static str, String); 5] {
 }
 
 fn quotes(state: &State) -> impl Iterator<Item = Quote> {
-    let quotes = state.guide.session().expect("a lesson").figure().quotes.iter();
-    quotes.filter_map(|(speaker, part)| Quote::find(state.lab.timeline(), *speaker, part))
+    let quotes = state.stage.guide.session().expect("a lesson").figure().quotes.iter();
+    quotes.filter_map(|(speaker, part)| Quote::find(state.stage.lab.timeline(), *speaker, part))
 }
 
 fn is_about(quote: &Quote, clause: &Clause) -> bool {
@@ -301,7 +305,8 @@ fn every_question_ends_with_its_subject_lit() {
         for (step, number) in lesson.steps.iter().zip(1..) {
             let address = format!("lesson={}.{number}", lesson.name);
             let mut tab = open(&address);
-            if tab.state.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble) {
+            if tab.state.stage.guide.session().is_some_and(|it| it.phase() == Phase::BeforeTrouble)
+            {
                 tab.lesson(LessonMsg::Cause);
                 tab.wait(2.0 * LONGEST_MS);
             }
@@ -349,9 +354,9 @@ fn the_first_lessons_pictures_name_no_data_structure() {
 
 /// Returns the events on the axis of a question that has played.
 fn milestones(state: &State) -> Vec<(Time, Milestone)> {
-    let session = state.guide.session().expect("a lesson");
+    let session = state.stage.guide.session().expect("a lesson");
     let (plan, clause) = session.answers.plan.zip(session.proven()).expect("a result");
-    TimeAxis::new(&state.lab, plan, clause).expect("an axis").events
+    TimeAxis::new(&state.stage.lab, plan, clause).expect("an axis").events
 }
 
 #[test]
@@ -375,7 +380,7 @@ fn a_new_leaders_lease_is_shown_with_its_whole_ttl_and_a_second_more() {
         let mut tab = open(address);
         assert_eq!(watch_result(&mut tab).and_then(|()| check_directions(&tab.state)), Ok(()));
 
-        let lab = &tab.state.lab;
+        let lab = &tab.state.stage.lab;
         let leader = lab.timeline().world().machine(MachineId(3)).expect("n3");
         let leases = leader.server.as_ref().expect("it runs").lessor().leases();
         let expiry = leases.iter().filter_map(|lease| lease.expiry).min().expect("it counts");
@@ -405,7 +410,8 @@ fn a_chart_of_leases_only_has_that_of_a_listed_key() {
 fn a_members_name_lights_its_circle_and_no_sentence_about_the_stores() {
     let tab = open("lesson=08-shouting.2");
     let scene = scene(&tab.state).expect("the ring");
-    let stage = LitScene { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+    let stage =
+        LitScene { scene: &scene, world: tab.state.stage.lab.timeline().world(), member: None };
 
     let lit = Vec::from_iter(stage.labelled(None, "n4").into_iter().map(|it| it.id.clone()));
     assert_eq!(lit, [ElementKind::Member.of(MachineId(4))]);
@@ -422,7 +428,7 @@ fn a_dropped_entry_leaves_a_trace() {
         assert_eq!(watch_result(&mut tab), Ok(()));
         let scene = scene(&tab.state).expect("the rows");
         let stage =
-            LitScene { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+            LitScene { scene: &scene, world: tab.state.stage.lab.timeline().world(), member: None };
         let traces = stage.labelled(None, "dropped");
         assert!(stage.labelled(None, entry).iter().any(|it| traces.contains(it)), "{address}");
     }
@@ -445,7 +451,7 @@ fn a_result_is_drawn_with_its_reason() {
         assert_eq!(watch_result(&mut tab), Ok(()));
         let scene = scene(&tab.state).expect("a scene");
         let stage =
-            LitScene { scene: &scene, world: tab.state.lab.timeline().world(), member: None };
+            LitScene { scene: &scene, world: tab.state.stage.lab.timeline().world(), member: None };
         assert!(!stage.labelled(None, label).is_empty(), "{address}");
     }
 }
@@ -459,9 +465,9 @@ fn a_teachers_question_stops_where_its_answer_has_come_true() {
         );
         let mut tab = open("");
         tab.lesson(LessonMsg::File("a.md".into(), text.into()));
-        let asked = tab.state.lab.timeline().now();
+        let asked = tab.state.stage.lab.timeline().now();
         assert_eq!(watch_result(&mut tab), Ok(()));
-        tab.state.lab.timeline().now().since(asked)
+        tab.state.stage.lab.timeline().now().since(asked)
     };
     assert!(stop("happened became-leader") < Time::from_ms(3000));
     // that nothing changes takes all of the time to show

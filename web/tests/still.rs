@@ -45,13 +45,20 @@ fn after_the_first_step_of_an_action_no_row_moves_and_no_subject_is_folded() {
         let mut recording = None;
         at_moments_of_run(number, |lab| recording = Some(lab.timeline().clone()));
         let mut tab = open(Level::Rows);
-        tab.state.lab.put(recording.expect("a moment"));
+        tab.state.stage.lab.put(recording.expect("a moment"));
 
         let mut first = BTreeMap::new();
         for step in Vec::from_iter(
-            tab.state.lab.steps().all().iter().filter(|it| it.is_told(Zoom::Cluster)).cloned(),
+            tab.state
+                .stage
+                .lab
+                .steps()
+                .all()
+                .iter()
+                .filter(|it| it.is_told(Zoom::Cluster))
+                .cloned(),
         ) {
-            tab.state.lab.go_to_step((step.moment, step.at));
+            tab.state.stage.lab.go_to_step((step.moment, step.at));
             let picture = tab.picture();
             let mut fault = |what| {
                 wrong.push(format!(
@@ -100,7 +107,7 @@ fn seats_and_columns_stay_while_the_steps_are_still_to_happen() {
         for line in puts.into_iter().chain(faults) {
             tab.type_line(line);
             let first = tab.picture().scene;
-            while tab.state.lab.has_next_step() {
+            while tab.state.stage.lab.has_next_step() {
                 tab.send(Msg::Forward);
                 let scene = tab.picture().scene;
                 assert_eq!(seats(&scene), seats(&first), "{line} in {level:?}");
@@ -128,6 +135,7 @@ fn rows_keep_their_order_while_a_log_is_repaired() {
     tab.wait(15_000.0);
     assert!(
         tab.state
+            .stage
             .lab
             .nearby_steps()
             .of_action()

@@ -30,11 +30,11 @@ fn scenes(commands: &str, directions: &str, width: i32) -> Vec<Scene> {
     let tab = open(commands, directions);
     let room = (width, size::height(&FigurePlan::of_lesson(tab.session())[1], None, width));
     let mut state = tab.state.still(1).expect("a still");
-    let stops = state.figure_control().expect("a figure").stops.len();
+    let stops = state.stage.figure_control().expect("a figure").stops.len();
     let at_stop = |stop| {
         state.update(Msg::Article(ArticleMsg::Slide(stop)), 0.0);
         state.advance(0.0, || false);
-        let scene = FigurePainter::new(Words::EN, Theme::estimated()).members(&state, room);
+        let scene = FigurePainter::new(Words::EN, Theme::estimated()).members(&state.stage, room);
         for Element { id, rect, .. } in &scene.elements {
             let is_inside = rect.left >= 0 && rect.right <= room.0 && rect.bottom <= room.1;
             assert!(is_inside, "{id} is at {rect:?}, outside of {room:?}");
@@ -121,7 +121,7 @@ fn requests_for_a_compacted_revision_show_their_errors() {
 #[test]
 fn a_lease_runs_out_once_its_client_is_paused() {
     let granted = open("c4: lease grant 5; run 10ms", "").state.still(1).expect("a still");
-    let timeline = granted.lab.timeline();
+    let timeline = granted.stage.lab.timeline();
     let world = timeline.world_at(timeline.head());
     let server = world.machines().find_map(|it| it.server.as_ref()).expect("a member");
     let id = format!("{:x}", server.lessor().leases()[0].id);

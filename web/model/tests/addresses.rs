@@ -16,7 +16,7 @@ fn keys(address: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn the_browser_tests_open_every_view() {
-    let opened = Vec::from_iter(addresses().map(|address| Tab::open(address).state.ui.level));
+    let opened = Vec::from_iter(addresses().map(|address| Tab::open(address).state.stage.ui.level));
     let overviews =
         [Level::Cluster, Level::Rows, Level::Terms, Level::Lanes, Level::Programs, Level::Member];
     let parts = Part::ALL.iter().copied().map(Level::Part);

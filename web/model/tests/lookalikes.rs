@@ -95,7 +95,7 @@ fn after_paste(text: &str) -> Tab {
 /// Pastes a text, and returns the actions that it has led to and what the terminal shows.
 fn paste(text: &str) -> (Vec<String>, String) {
     let tab = after_paste(text);
-    let run = share_text(tab.state.lab.timeline()).expect("a text");
+    let run = share_text(tab.state.stage.lab.timeline()).expect("a text");
     let lines = run.lines().filter(|line| line.starts_with('@'));
     // a transaction is recorded with its spaces
     let actions = lines.map(|line| Vec::from_iter(line.split_whitespace().skip(2)).join(" "));
@@ -124,7 +124,7 @@ fn a_terminal_refuses_lookalikes_with_and_without_its_shell() {
 
         let mut tab = Tab::led();
         for script in [command.to_string(), format!("export A=1; {command}")] {
-            if !tab.script(&script).contains(name) || tab.state.lab.has_actions() {
+            if !tab.script(&script).contains(name) || tab.state.stage.lab.has_actions() {
                 wrong.push(format!("the script {script:?}"));
             }
         }

@@ -11,11 +11,11 @@ fn put_and_get_print_what_etcdctl_prints() {
     for (line, printed) in
         [("put a 1", "OK"), ("get a", "a\n1"), ("etcdctl del a", "1"), ("get a", "")]
     {
-        let output = tab.state.run_script(line);
+        let output = tab.state.input().run_script(line);
         assert_eq!((output.ok, output.to_string().trim_end()), (true, printed), "{line}");
     }
 
-    let mistake = tab.state.run_script("pot a 1");
+    let mistake = tab.state.input().run_script("pot a 1");
     assert!(!mistake.ok && mistake.to_string().contains("put"), "{mistake}");
 }
 
@@ -23,12 +23,14 @@ fn put_and_get_print_what_etcdctl_prints() {
 fn going_back_and_forth_gives_the_same_digest() {
     let mut tab = Tab::led();
     tab.script("put a 1; run 2s");
-    let place = |tab: &Tab| (tab.state.lab.timeline().cursor(), tab.state.lab.timeline().digest());
+    let place = |tab: &Tab| {
+        (tab.state.stage.lab.timeline().cursor(), tab.state.stage.lab.timeline().digest())
+    };
     let (moment, digest) = place(&tab);
 
-    tab.state.hold().seek(10);
+    tab.state.stage.lab.seek(10);
     assert!(place(&tab).0 == 10 && place(&tab).1 != digest);
-    tab.state.hold().seek(moment);
+    tab.state.stage.lab.seek(moment);
     assert_eq!(place(&tab), (moment, digest));
 }
 
@@ -61,7 +63,7 @@ fn every_rule_that_is_off_breaks_its_promise_with_the_engines_proof() {
         for line in commands(&golden) {
             tab.script(line);
         }
-        let timeline = tab.state.lab.timeline();
+        let timeline = tab.state.stage.lab.timeline();
         let violation = timeline.violations().first().expect(&name);
         assert!(violation.moment <= timeline.cursor(), "{name}");
         assert!(golden.contains(&violation.proof.to_string()), "{name}: {}", violation.proof);
@@ -84,7 +86,7 @@ fn the_odds_of_four_stories_jump_at_the_expected_moment() {
         let mut tab = Tab::open("");
         tab.script(&format!("cluster {members} --seed=7 --client-latency=10ms..10ms"));
         tab.script(&format!("run until leader; run 1s; {story}"));
-        let timeline = tab.state.lab.timeline();
+        let timeline = tab.state.stage.lab.timeline();
 
         let line = format!("decided {outcome}");
         let Ok(Some(Command::WhatIf(WhatIf::Study(question)))) = parse(&line) else {

@@ -67,7 +67,7 @@ fn logins_replay_as_they_went_and_the_page_names_the_stand_in() {
         "a\n1",
         "it runs with the real one"
     );
-    let moments = tab.state.lab.timeline().head();
+    let moments = tab.state.stage.lab.timeline().head();
 
     tab.reload();
     let logins = [("root", "password-1"), ("bob", "password-4")];
@@ -75,7 +75,7 @@ fn logins_replay_as_they_went_and_the_page_names_the_stand_in() {
         tab.notice(),
         Some(Noticed::StandIns(logins.map(|(a, b)| (a.into(), b.into())).into()))
     );
-    assert_eq!(tab.state.lab.timeline().head(), moments);
+    assert_eq!(tab.state.stage.lab.timeline().head(), moments);
     assert!(tab.terminal().contains(&"put a 2 --user=root:password-2".into()));
     assert_eq!(tab.script("get a --user=root:password-1").trim_end(), "a\n1");
     assert!(tab.script("get a --user=root:root").contains("authentication failed"));
@@ -101,7 +101,8 @@ fn a_value_that_looks_like_a_password_stays() {
 fn an_old_link_keeps_its_password() {
     let mut tab = Tab::led();
     tab.script(&format!("user add root:Old1; {ENABLE}"));
-    let text = engine::lab::script::share::open::write(tab.state.lab.timeline()).expect("no files");
+    let text =
+        engine::lab::script::share::open::write(tab.state.stage.lab.timeline()).expect("no files");
     let mut tab = Tab::open(&to_fragment(&text));
     assert_eq!(tab.script("put a 1 --user=root:Old1").trim_end(), "OK");
 }
@@ -137,7 +138,7 @@ fn a_run_with_messages_of_real_programs_isnt_stored_and_the_page_says_so() {
     let mut tab = Tab::led();
     tab.script("grpc c2 n1 Watch CgUKAWEYAQ==; run 1s");
     assert!(!stored(&mut tab).contains("grpc"));
-    assert_eq!((tab.notice(), tab.state.is_fleeting()), (Some(Noticed::SecretsNotKept), true));
+    assert_eq!((tab.notice(), tab.is_fleeting()), (Some(Noticed::SecretsNotKept), true));
 
     tab.make_demo();
     tab.edit(model::state::demo::DeckMsg::Title("Mine".into()));
@@ -154,18 +155,18 @@ fn a_run_with_messages_of_real_programs_isnt_stored_and_the_page_says_so() {
 fn such_a_run_comes_back_from_its_link_and_from_an_earlier_release() {
     let mut tab = Tab::led();
     tab.script("grpc c2 n1 Watch CgUKAWEYAQ==; run 1s");
-    let text = share_text(tab.state.lab.timeline()).expect("a text");
+    let text = share_text(tab.state.stage.lab.timeline()).expect("a text");
     let mut linked = Tab::open(&to_fragment(&text));
     linked.reload();
-    assert!(linked.state.has_real_messages());
+    assert!(linked.state.stage.has_real_messages());
 
     let packed = model::state::address::link::pack_to_keep(&text);
     let profile = &tab.window.profile;
     profile.storage.borrow_mut().insert("etcdscope-run-1".into(), format!("1 1\n{packed}"));
     let mut later = tab.beside("");
-    later.send(Msg::BringBack(later.state.offered_run()));
+    later.send(Msg::BringBack(later.offered()));
     later.script("put a 1");
-    assert!(later.state.has_real_messages());
+    assert!(later.state.stage.has_real_messages());
     assert_eq!(tab.beside("").earlier(), [1], "what was stored stays");
 }
 

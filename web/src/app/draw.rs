@@ -19,6 +19,7 @@ use model::{
     state::{
         State,
         lab::terminal::scrollback::Scrollback,
+        stage::Stage,
         ui::{Dialog, Why, level::Level},
     },
     text::Words,
@@ -59,19 +60,19 @@ struct PageWords {
 
 impl PageWords {
     fn of(view: &View) -> PageWords {
-        let step = view.state.lab.nearby_steps().current();
+        let step = view.state.stage.lab.nearby_steps().current();
         PageWords {
             level: view.ui.level,
             step: (step.moment, step.at),
             claim: view.claim.clone(),
-            scrollback: view.state.lab.terminals.scrollback.clone(),
+            scrollback: view.state.stage.lab.terminals.scrollback.clone(),
         }
     }
 }
 
 impl RenderCache {
     pub(super) fn update(&mut self, state: &State) {
-        let lab = &state.lab;
+        let lab = &state.stage.lab;
         self.at_ms = dom::clock_ms();
         if std::mem::replace(&mut self.record_id, lab.record_id) != lab.record_id {
             self.headline_cache = HeadlineCache::default();
@@ -99,12 +100,17 @@ impl RenderCache {
 
     /// The sentence above the cluster.
     pub(super) fn claim(&self, state: &State) -> Claim {
-        headline::claim(&state.lab, &self.frame, &self.headline_cache, state.mode().excused_until)
+        headline::claim(
+            &state.stage.lab,
+            &self.frame,
+            &self.headline_cache,
+            state.stage.mode().excused_until,
+        )
     }
 
     /// Returns the view of a state alone, without what the application knows besides.
     pub(super) fn view<'a>(&'a self, words: Words, state: &'a State) -> View<'a> {
-        let (State { lab, ui, .. }, mode) = (state, state.mode());
+        let (Stage { lab, ui, .. }, mode) = (&state.stage, state.stage.mode());
         let timeline = lab.timeline();
         let is_current = |moment| moment > mode.excused_until && moment <= timeline.cursor();
         let violations =
@@ -118,11 +124,11 @@ impl RenderCache {
             spoken: self.spoken.as_ref(),
             frame: self.frame.clone(),
             selection: lab.selection,
-            playback: lab.clock.playback.shown_as(state.is_playing()),
+            playback: lab.clock.playback.shown_as(state.stage.is_playing()),
             violations: violations.cloned().collect(),
             broken: lab.broken(),
-            offered: state.offered_run(),
-            runs: state.earlier_runs(),
+            offered: state.storage.offered_run(&state.stage),
+            runs: state.storage.earlier_runs(&state.stage, &state.library),
             full: timeline.is_out_of_room(),
             branches: BranchesView::new(timeline, lab.session.twin.as_ref()),
             twin: self.twin.clone(),
@@ -146,7 +152,7 @@ impl RenderCache {
 impl App {
     /// Draws only the picture and returns true, if the rest of the page can wait for the next wake.
     pub(super) fn draw_only_picture(&self, state: &State, next_ms: f64) -> bool {
-        let State { lab, ui, .. } = state;
+        let Stage { lab, ui, .. } = &state.stage;
         let has_picture = match ui.level {
             Level::Cluster => !ui.as_table,
             Level::Rows | Level::Terms | Level::Lanes | Level::Member => !ui.options.tables,
@@ -183,17 +189,21 @@ impl App {
     }
 
     pub(super) fn view_of<'a>(&'a self, state: &'a State) -> View<'a> {
-        let State { lab, ui, .. } = state;
+        let Stage { lab, ui, .. } = &state.stage;
         let shows_qr = ui.dialog == Some(Dialog::Qr);
         View {
             files: self.files.as_deref(),
-            link: shows_qr.then(|| state.shortest_link()).flatten().as_deref().map(device::address),
+            link: shows_qr
+                .then(|| state.links().shortest_link())
+                .flatten()
+                .as_deref()
+                .map(device::address),
             live: self.live.as_ref().map(|link| lab.is_live().then(|| link.endpoints.clone())),
             has_new_run: self.live.as_ref().is_some_and(|link| link.has_new_run),
             requests: self.slots.request_count(state),
-            outdated: loaded::is_outdated().then(|| state.is_fleeting()),
+            outdated: loaded::is_outdated().then(|| state.storage.is_fleeting(&state.stage)),
             because: self.because.as_ref().filter(|_| ui.why == Some(Why::Headline)),
-            has_real_messages: (ui.notice.is_some() || shows_qr) && state.has_real_messages(),
+            has_real_messages: (ui.notice.is_some() || shows_qr) && state.stage.has_real_messages(),
             rehearsal: self.slots.rehearsal(state),
             ..self.drawn.view(self.words, state)
         }

@@ -12,8 +12,8 @@ use crate::{
 use gloo_timers::future::TimeoutFuture;
 use model::state::{
     State,
-    export::{ExportMsg, ExportScope, Slideshow},
-    msg::Msg,
+    export::{ExportScope, Slideshow},
+    msg::{ExportMsg, Msg},
     ui::{level::Level, notice::ExportError},
 };
 use std::rc::{Rc, Weak};
@@ -74,7 +74,7 @@ impl App {
         };
         let kind = if show.is_story() {
             "story"
-        } else if state.mode().demo.is_some() {
+        } else if state.stage.mode().demo.is_some() {
             "demo"
         } else {
             "lesson"
@@ -209,7 +209,7 @@ async fn save_png(name: &str, svg: &str) -> Result<(), JsValue> {
 }
 
 fn picture_name(state: &State) -> &'static str {
-    match state.ui.level {
+    match state.stage.ui.level {
         Level::Cluster | Level::Tool(_) => "cluster",
         Level::Lanes => "lanes",
         Level::Programs => "programs",

@@ -33,9 +33,9 @@ use std::rc::Rc;
 
 impl App {
     pub(super) fn change_files(&mut self, msg: FilesMsg, state: &mut State) {
-        state.ui.dialog = Some(Dialog::Files);
+        state.stage.ui.dialog = Some(Dialog::Files);
         self.files =
-            files::change(self.words, msg, state.lab.timeline().world(), self.files.take());
+            files::change(self.words, msg, state.stage.lab.timeline().world(), self.files.take());
     }
 
     /// Starts a member from the files at this index of the open list. It replaces the visitor's cluster.
@@ -50,13 +50,14 @@ impl App {
         let timeline = cluster_of(found);
         // the files would take up memory twice
         self.files = None;
-        state.take_run(timeline, None);
-        state.lab.play();
-        state.ui.dialog = None;
+        state.navigator().take_run(timeline, None);
+        state.stage.lab.play();
+        state.stage.ui.dialog = None;
         state
+            .stage
             .ui
             .choose(Viewpoint { level: Level::Part(Part::KeyIndex), member: Some(MachineId(1)) });
-        state.ui.inform(Noticed::Began);
+        state.stage.ui.inform(Noticed::Began);
     }
 }
 

@@ -42,7 +42,7 @@ impl FocusMove {
                 | Msg::Why(_)
                 | Msg::Because(_)
                 | Msg::Explain(_)
-                | Msg::Gesture(GestureMsg::Story { .. } | GestureMsg::Point(_))
+                | Msg::Gesture(GestureMsg::Point(_))
         );
         let field = if let Msg::Learn(LearnMsg::Search(_)) = msg {
             Some(".learn .seek")
@@ -55,13 +55,13 @@ impl FocusMove {
         FocusMove {
             navigates: navigates && dom::find(".prompt input:focus, .views :focus").is_none(),
             is_typing: dom::find("#terminal input:focus").is_some(),
-            had_terminal: state.ui.shows_terminal(),
-            learn: state.ui.learn,
+            had_terminal: state.stage.ui.shows_terminal(),
+            learn: state.stage.ui.learn,
             field,
-            level: state.ui.level,
-            member: state.member(),
-            had_why: state.ui.why.is_some(),
-            plot: state.mode().plot,
+            level: state.stage.ui.level,
+            member: state.stage.member(),
+            had_why: state.stage.ui.why.is_some(),
+            plot: state.stage.mode().plot,
         }
     }
 
@@ -70,22 +70,22 @@ impl FocusMove {
         if let Some(field) = self.field {
             return Some(field.into());
         }
-        if state.ui.learn != self.learn {
-            return Some(if state.ui.learn.is_some() { ".learn h1" } else { TEXT }.into());
+        if state.stage.ui.learn != self.learn {
+            return Some(if state.stage.ui.learn.is_some() { ".learn h1" } else { TEXT }.into());
         }
-        if self.is_typing && self.had_terminal != state.ui.shows_terminal() {
+        if self.is_typing && self.had_terminal != state.stage.ui.shows_terminal() {
             return Some(PROMPT.into());
         }
         if !self.navigates {
             return None;
         }
 
-        let has_why = state.ui.why.is_some();
-        let plot = state.mode().plot;
+        let has_why = state.stage.ui.why.is_some();
+        let plot = state.stage.mode().plot;
         // a button only gets the focus from the keyboard, because after a click Space must still play and pause
         let uses_keys = dom::find(":focus-visible").is_some();
-        let selector = match state.ui.level {
-            _ if uses_keys && state.ui.pointed.is_some() => ".pointed",
+        let selector = match state.stage.ui.level {
+            _ if uses_keys && state.stage.ui.pointed.is_some() => ".pointed",
             _ if has_why && !self.had_why => ".why-place .panel-body",
             level if level == self.level && plot == self.plot => {
                 (self.had_why && !has_why).then_some(TEXT)?

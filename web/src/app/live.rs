@@ -43,23 +43,23 @@ impl Link {
                 self.has_new_run = true
             }
             // the visitor has opened another run meanwhile
-            (Some(_), Some(_)) if from.is_some() && from != state.lab.timeline().fed() => {}
+            (Some(_), Some(_)) if from.is_some() && from != state.stage.lab.timeline().fed() => {}
             (Some((status, (run, endpoints))), Some(part)) => {
                 self.run = run.into();
                 self.endpoints = endpoints.into();
                 self.end = (status == "full").then_some(Noticed::LiveFull);
                 if from.is_some() {
-                    return state.lab.feed(part);
+                    return state.stage.lab.feed(part);
                 }
-                state.join_live(part);
+                state.navigator().join_live(part);
                 if had_new_run {
-                    state.ui.inform(Noticed::LiveReset);
+                    state.stage.ui.inform(Noticed::LiveReset);
                 }
             }
             // a reload aborts the question that is on its way, and the page must be saved as live
-            _ if state.lab.is_live() && (1..MISSES_MAX).contains(&self.misses) => {}
-            _ if state.lab.is_live() => self.end = Some(Noticed::LiveGone),
-            _ => state.ui.warn(Noticed::LiveGone),
+            _ if state.stage.lab.is_live() && (1..MISSES_MAX).contains(&self.misses) => {}
+            _ if state.stage.lab.is_live() => self.end = Some(Noticed::LiveGone),
+            _ => state.stage.ui.warn(Noticed::LiveGone),
         }
     }
 }
@@ -68,7 +68,7 @@ impl App {
     /// Looks whether there's a live cluster, and joins it unless the address leads somewhere else.
     pub(super) fn find_live(&mut self) {
         self.live = dom::find("meta[name=live]").map(|_| Link::default());
-        if self.live.is_some() && self.state.borrow().wants_live {
+        if self.live.is_some() && self.state.borrow().bar.wants_live {
             self.ask_live(None);
         }
     }
@@ -77,20 +77,20 @@ impl App {
         let link = self.live.as_mut()?;
         match msg {
             LiveMsg::Join => {
-                state.go_home();
-                state.ui.notice = None;
-                if state.lab.is_live() {
-                    state.lab.go_live();
+                state.navigator().go_home();
+                state.stage.ui.notice = None;
+                if state.stage.lab.is_live() {
+                    state.stage.lab.go_live();
                 } else {
                     self.ask_live(None);
                 }
             }
-            LiveMsg::Leave => state.lab.leave_live(),
+            LiveMsg::Leave => state.stage.lab.leave_live(),
             LiveMsg::Ask => {
                 link.timer = None;
-                self.ask_live(Some(state.lab.timeline().fed()?));
+                self.ask_live(Some(state.stage.lab.timeline().fed()?));
             }
-            LiveMsg::Ran(number, answer) => state.own_run_mut().ran_live(number, answer),
+            LiveMsg::Ran(number, answer) => state.stage.own_run_mut().ran_live(number, answer),
             LiveMsg::Fed(from, text) => link.receive(from, text.as_deref(), state),
         }
         Some(())
@@ -108,7 +108,7 @@ impl App {
     /// Posts the visitor's commands, and asks for more actions soon. Once the last of them has been shown, the run is an ordinary one.
     pub(super) fn keep_up_with_live(&mut self, state: &mut State) -> Option<()> {
         let link = self.live.as_mut()?;
-        let lab = &mut state.lab;
+        let lab = &mut state.stage.lab;
         for (number, line) in std::mem::take(&mut lab.live.outbox) {
             let on = self.on.clone();
             spawn_local(async move {
@@ -124,7 +124,7 @@ impl App {
             }
         } else if let Some(what) = link.end.take_if(|_| lab.timeline().is_full()) {
             lab.leave_live();
-            state.ui.warn(what);
+            state.stage.ui.warn(what);
         } else if link.end.is_none() && !link.is_asking && !dom::document().hidden() {
             let on = self.on.clone();
             link.timer.get_or_insert_with(|| {

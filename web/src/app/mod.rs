@@ -39,8 +39,7 @@ use model::{
         lab::{FRAME_MS, terminal::scrollback::FIRST},
         learn::library::Course,
         msg::{ArticleMsg, LiveMsg, Msg},
-        ui::level::Level,
-        ui::notice::Notice,
+        ui::{level::Level, notice::Notice},
     },
     text::Words,
 };
@@ -102,14 +101,14 @@ impl Component for App {
     fn create(ctx: &Context<App>) -> App {
         let AppProps { words, ref early_input, ref early_reading, ref course } = *ctx.props();
         let mut state = State::new(Rc::new(device::Browser), device::entry(), words.code());
-        state.lab.terminals.load_shell_with(shell_module::load);
+        state.stage.lab.terminals.load_shell_with(shell_module::load);
         if let Some(course) = course {
-            state.begin_with_lessons(course.clone());
+            state.reader().begin_with_lessons(course.clone());
         }
-        state.ui.theme = browser::stored_theme();
-        state.ui.width = browser::width();
+        state.stage.ui.theme = browser::stored_theme();
+        state.stage.ui.width = browser::width();
         browser::speak(words);
-        browser::apply_theme(state.ui.theme);
+        browser::apply_theme(state.stage.ui.theme);
         let state = Rc::new(RefCell::new(state));
         let on = ctx.link().callback(|msg| msg);
         js::install(&state, &on);
@@ -155,7 +154,7 @@ impl Component for App {
         }
         // After a reload, the prompt may already have its earlier text back.
         if !early_input.draft.is_empty() {
-            app.state.borrow_mut().ui.draft.replace(early_input.draft.clone());
+            app.state.borrow_mut().stage.ui.draft.replace(early_input.draft.clone());
         }
         app
     }
@@ -165,7 +164,7 @@ impl Component for App {
         let state = &mut *shared.borrow_mut();
         // these two come many times a second, and mostly change nothing
         if let Msg::Worker(msg) = msg {
-            if self.workers.handle(msg, state.studying_lab(), &self.on) {
+            if self.workers.handle(msg, state.stage.studying_lab(), &self.on) {
                 // a picture needs the present time, or its messages would jump back
                 ctx.link().send_message(Msg::Refresh);
             }
@@ -177,26 +176,27 @@ impl Component for App {
         }
         // the field already shows what was typed, and drawing the page would slow down each key
         if let Msg::Draft(text) = msg {
-            state.ui.draft.edit(text);
+            state.stage.ui.draft.edit(text);
             return false;
         }
 
         // each message of a figure comes after this one
-        if matches!(msg, Msg::Article(ArticleMsg::Use(it)) if state.figure_in_use().is_none_or(|used| used == it))
+        if matches!(msg, Msg::Article(ArticleMsg::Use(it)) if state.stage.figure_in_use().is_none_or(|used| used == it))
         {
             return false;
         }
         if matches!(msg, Msg::MakeStill) {
             return self.make_still(state);
         }
-        if matches!(msg, Msg::ResizeWindow) && !(self.measure_window() && state.is_article()) {
+        if matches!(msg, Msg::ResizeWindow) && !(self.measure_window() && state.stage.is_article())
+        {
             return false;
         }
 
         let mut is_wake = matches!(msg, Msg::Wake);
         if !is_wake {
             let focus = FocusMove::before(&msg, state);
-            state.ui.width = browser::width();
+            state.stage.ui.width = browser::width();
             browser::measure::check_typeface();
             let msg = self.carry_out(msg, state);
             state.update(msg, dom::clock_ms());
@@ -205,14 +205,14 @@ impl Component for App {
             }
         }
         let mut next_ms = self.advance(state);
-        if let Some(msg) = deck::extension(state, |claim| self.words.caption(claim)) {
+        if let Some(msg) = deck::extension(&mut state.stage, |claim| self.words.caption(claim)) {
             state.update(msg, dom::clock_ms());
             (next_ms, is_wake) = (self.advance(state), false);
         }
         if is_wake && self.can_draw_later(state, next_ms) {
             return false;
         }
-        self.words = language::known(state.language).unwrap_or(Words::EN);
+        self.words = language::known(state.stage.ui.language).unwrap_or(Words::EN);
         self.serve(state);
         self.update_stills(state);
         self.drawn.update(state);
@@ -252,11 +252,12 @@ impl App {
     /// Lets time pass, and sets the timer for the next event. Returns the milliseconds until then.
     fn advance(&mut self, state: &mut State) -> Option<f64> {
         // asking the browser is only worth it while time could hurry
-        state.ui.is_interacting = state.lab.has_next_step() && dom::find(INTERACTING).is_some();
+        state.stage.ui.is_interacting =
+            state.stage.lab.has_next_step() && dom::find(INTERACTING).is_some();
         let start = dom::clock_ms();
         let next_ms = state.advance(start, || dom::clock_ms() - start > BUSY_MS);
         // A hidden page only finishes what it's computing, and wakes when it's shown again.
-        let sleeps = dom::document().hidden() && !state.is_computing();
+        let sleeps = dom::document().hidden() && !state.stage.is_computing();
         let next_ms = if sleeps { None } else { next_ms };
         self.timer = next_ms.map(|ms| self.after(ms.min(MAX_SLEEP_MS) as u32, Msg::Wake));
         next_ms
@@ -265,7 +266,7 @@ impl App {
     /// Returns true if the page was drawn just now and can wait for the next wake: because the cluster is behind, or because that
     /// comes soon and no packets have to move. A busy cluster then gets the time.
     fn can_draw_later(&self, state: &State, next_ms: Option<f64>) -> bool {
-        let level = state.ui.level;
+        let level = state.stage.ui.level;
         let soon = if level.is_overview() || level == Level::Member { 0.0 } else { FRAME_MS };
         dom::clock_ms() - self.drawn.at_ms < MAX_PICTURE_GAP_MS
             && next_ms.is_some_and(|ms| ms <= soon)

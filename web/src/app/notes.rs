@@ -91,7 +91,7 @@ impl App {
             self.attach_notes(old.window);
         }
         let Some(notes) = &mut self.notes else { return };
-        let Some(session) = state.file_session() else {
+        let Some(session) = state.stage.file_session() else {
             let _ = notes.window.close();
             return;
         };

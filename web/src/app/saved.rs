@@ -35,7 +35,7 @@ pub fn SavedArticle(props: &SavedArticleProps) -> Html {
     let SavedArticleProps { words, course, name, window_width } = props;
     let width = size::width(*window_width);
     let mut state = State::at_start_of_article(course.clone(), name, words.code());
-    state.ui.width = if size::is_narrow(width) { Width::Narrow } else { Width::Wide };
+    state.stage.ui.width = if size::is_narrow(width) { Width::Narrow } else { Width::Wide };
 
     let mut figures = Figures::new(&state, width);
     let stills = figures.plans.iter().enumerate();
@@ -48,8 +48,8 @@ pub fn SavedArticle(props: &SavedArticleProps) -> Html {
 }
 
 fn figure(words: Words, mut still: State, plan: &FigurePlan, width: i32) -> Option<Figure> {
-    size::fit_stage(&mut still, plan, width);
-    let svg = paper::picture(words, &still, (width, still.ui.stage.height as i32))?;
+    size::fit_stage(&mut still.stage, plan, width);
+    let svg = paper::picture(words, &still, (width, still.stage.ui.stage.height as i32))?;
     let picture = Html::from_html_unchecked(svg.into());
 
     let (still, on) = (Rc::new(RefCell::new(still)), Callback::noop());

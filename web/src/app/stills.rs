@@ -10,7 +10,7 @@ use crate::{
     },
 };
 use gloo_timers::callback::Timeout;
-use model::state::{State, lesson::article::Edition, msg::Msg};
+use model::state::{State, article::Edition, msg::Msg};
 use std::cell::RefCell;
 
 /// The figures that get a still, counted from the first of the reader's section, in this order. A high window shows several.
@@ -34,10 +34,12 @@ impl App {
     /// Keeps the figures in line with the state, and asks for a turn if a still is missing.
     pub(super) fn update_stills(&mut self, state: &mut State) {
         let stills = &mut self.stills;
-        if std::mem::replace(&mut stills.in_use, state.figure_in_use()) != stills.in_use {
+        if std::mem::replace(&mut stills.in_use, state.stage.figure_in_use()) != stills.in_use {
             self.slots.forget_picture();
         }
-        let Some((in_use, edition)) = state.figure_in_use().zip(state.article_edition()) else {
+        let Some((in_use, edition)) =
+            state.stage.figure_in_use().zip(state.stage.article_edition())
+        else {
             // the reader's work may change while the article is closed
             stills.is_current.fill(false);
             (stills.prepared, stills.next_task) = (None, None);
@@ -59,7 +61,7 @@ impl App {
         }
         stills.is_current[in_use] = false;
         stills.prepared.take_if(|(index, _)| *index == in_use);
-        size::fit_stage(state, &stills.figures.get_mut().plans[in_use], width);
+        size::fit_stage(&mut state.stage, &stills.figures.get_mut().plans[in_use], width);
 
         if self.stills.next_task.is_none() && self.missing_still(state).is_some() {
             self.stills.next_task = Some(self.after(0, Msg::MakeStill));
@@ -67,7 +69,7 @@ impl App {
     }
 
     fn missing_still(&self, state: &State) -> Option<usize> {
-        let (in_use, in_sight) = (state.figure_in_use()?, state.figure_in_sight()?);
+        let (in_use, in_sight) = (state.stage.figure_in_use()?, state.stage.figure_in_sight()?);
         let near = NEAR.iter().filter_map(|by| in_sight.checked_add_signed(*by));
         near.filter(|index| *index != in_use)
             .find(|index| self.stills.is_current.get(*index) == Some(&false))
@@ -92,7 +94,7 @@ impl App {
     pub(super) fn make_stills_now(&mut self, figures: impl Iterator<Item = usize>) {
         let state = self.state.clone();
         let state = state.borrow();
-        let Some(in_use) = state.figure_in_use() else { return };
+        let Some(in_use) = state.stage.figure_in_use() else { return };
         for index in figures.filter(|index| *index != in_use) {
             if let Some(still) = state.still(index) {
                 self.draw_still(index, still);
@@ -102,7 +104,7 @@ impl App {
 
     fn draw_still(&mut self, index: usize, mut still: State) {
         let figures = self.stills.figures.get_mut();
-        size::fit_stage(&mut still, &figures.plans[index], figures.width);
+        size::fit_stage(&mut still.stage, &figures.plans[index], figures.width);
 
         let on = in_figure(index, &self.on);
         let (slots, mut cache) = (Slots::new(&self.state, &on), RenderCache::default());
@@ -115,7 +117,9 @@ impl App {
     /// Returns all figures, with the one in use as it is now.
     pub(super) fn figures(&self, view: &View) -> Figures {
         let mut figures = self.stills.figures.borrow_mut();
-        if let Some(place) = view.state.figure_in_use().and_then(|it| figures.drawn.get_mut(it)) {
+        if let Some(place) =
+            view.state.stage.figure_in_use().and_then(|it| figures.drawn.get_mut(it))
+        {
             *place = page::figure(view, &self.slots, true, &self.on);
         }
         figures.clone()

@@ -44,10 +44,9 @@ thread_local! {
 
 /// Lets the browser print the whole of an open lesson instead of the page.
 fn add_lesson(state: &RefCell<State>) {
-    let props = state
-        .try_borrow_mut()
-        .ok()
-        .and_then(|state| PaperProps::of_open_lesson(language::known(state.language)?, &state));
+    let props = state.try_borrow_mut().ok().and_then(|state| {
+        PaperProps::of_open_lesson(language::known(state.stage.ui.language)?, &state)
+    });
     if let Some(props) = props
         && dom::find("body > .slides").is_none()
         && let Ok(sheet) = print_instead("printed handout")

@@ -76,9 +76,9 @@ pub fn install(state: &Rc<RefCell<State>>, on: &Callback<Msg>) {
     };
     set("run", run, Some(Msg::Refresh));
     set("seek", seek, Some(Msg::Refresh));
-    set("state", |state, _| value(&summary(&state.lab)), None);
-    set("digest", |state, _| format!("{:016x}", state.lab.timeline().digest()).into(), None);
-    set("text", |state, _| share_text(state.lab.timeline()).unwrap_or_default().into(), None);
+    set("state", |state, _| value(&summary(&state.stage.lab)), None);
+    set("digest", |state, _| format!("{:016x}", state.stage.lab.timeline().digest()).into(), None);
+    set("text", |state, _| share_text(state.stage.lab.timeline()).unwrap_or_default().into(), None);
     set("play", |_, _| JsValue::UNDEFINED, Some(Msg::Play));
     set("pause", |_, _| JsValue::UNDEFINED, Some(Msg::Pause));
     set("drawn", drawn, None);
@@ -87,14 +87,14 @@ pub fn install(state: &Rc<RefCell<State>>, on: &Callback<Msg>) {
 
 fn run(state: &mut State, line: JsValue) -> JsValue {
     let line = line.as_string().unwrap_or_else(|| js_sys::Object::from(line).to_string().into());
-    let output = state.run_script(&line);
+    let output = state.input().run_script(&line);
     value(&Ran { ok: output.ok, text: output.to_string(), exit: output.exit() })
 }
 
 fn seek(state: &mut State, moment: JsValue) -> JsValue {
     // as elsewhere in JavaScript, a text may stand for a number
-    state.hold().seek(f64::try_from(&moment).unwrap_or_default() as u32);
-    state.lab.timeline().cursor().into()
+    state.stage.lab.seek(f64::try_from(&moment).unwrap_or_default() as u32);
+    state.stage.lab.timeline().cursor().into()
 }
 
 fn drawn(_: &mut State, _: JsValue) -> JsValue {

@@ -23,12 +23,12 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
         let leaves_prompt = event.key() == "Escape"
             && !event.default_prevented()
             && dom::find(".prompt input:focus").is_some()
-            && state.borrow().mode().has_text();
+            && state.borrow().stage.mode().has_text();
         // here, the first Esc gives the keys back to the lesson, and doesn't end it
         if leaves_prompt && focus::move_to(focus::TEXT) {
             return;
         }
-        if state.borrow().is_article() && handle_in_article(event, &state, &on) {
+        if state.borrow().stage.is_article() && handle_in_article(event, &state, &on) {
             return;
         }
         let msg = key(event, &state.borrow());
@@ -40,7 +40,7 @@ pub(super) fn listen(state: &Rc<RefCell<State>>, on: &Callback<Msg>) -> EventLis
             event.prevent_default();
             on.emit(msg);
         } else if begins_command(event, &state.borrow()) {
-            if state.borrow().ui.draft.is_composed() {
+            if state.borrow().stage.ui.draft.is_composed() {
                 // The letter replaces the composer's command, or the two would run together.
                 focus::select_in_prompt(0..u32::MAX);
             }
@@ -62,8 +62,8 @@ fn handle_in_article(
     state: &RefCell<State>,
     on: &Callback<Msg>,
 ) -> bool {
-    let (key, figure) = (event.key(), state.borrow().figure_in_sight().unwrap_or_default());
-    if is_taken(event) || state.borrow().ui.learn.is_some() {
+    let (key, figure) = (event.key(), state.borrow().stage.figure_in_sight().unwrap_or_default());
+    if is_taken(event) || state.borrow().stage.ui.learn.is_some() {
         return false;
     }
     if key == "Tab" && !event.shift_key() {
@@ -146,13 +146,13 @@ fn begins_command(event: &web_sys::KeyboardEvent, state: &State) -> bool {
     }
 
     // A remote sends a letter to blank the screen, which mustn't open a prompt in front of a class.
-    let may_have_remote = state.ui.presenting || dom::parent().is_some();
+    let may_have_remote = state.stage.ui.presenting || dom::parent().is_some();
     if may_have_remote && CLICKER.contains(&key.as_str()) {
         return false;
     }
 
     // *Learn* hides the prompt.
-    state.ui.learn.is_none()
+    state.stage.ui.learn.is_none()
 }
 
 /// An element that has the focus and a use for letters.
@@ -166,19 +166,21 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
     if event.key() == "Escape" {
         return Some(Msg::Escape);
     }
-    if state.ui.learn.is_some() {
+    if state.stage.ui.learn.is_some() {
         return in_learn(event);
     }
     if is_remote(event) {
         return state.remote(event.key() == "PageDown");
     }
-    let is_in_lesson = state.mode().step.is_open && !state.is_article();
+    let is_in_lesson = state.stage.mode().step.is_open && !state.stage.is_article();
     if is_typing(event) {
         dom::find(EMPTY_PROMPT)?;
         return match event.key().as_str() {
             " " => Some(Msg::Toggle),
             // elsewhere, a slip of the finger would take a student's work off its step
-            "Home" if is_in_lesson && state.ui.presenting => Some(Msg::Lesson(LessonMsg::Again)),
+            "Home" if is_in_lesson && state.stage.ui.presenting => {
+                Some(Msg::Lesson(LessonMsg::Again))
+            }
             _ => None,
         };
     }
@@ -201,11 +203,11 @@ fn key(event: &web_sys::KeyboardEvent, state: &State) -> Option<Msg> {
         "?" => Some(Msg::Dialog(Some(Dialog::Help))),
         "/" => Some(Msg::Prompt),
         "T" => Some(Msg::ToggleTerminal),
-        "L" if state.ui.level == Level::Lanes => Some(Msg::Show(Level::Cluster)),
+        "L" if state.stage.ui.level == Level::Lanes => Some(Msg::Show(Level::Cluster)),
         "L" => Some(Msg::Show(Level::Lanes)),
-        "I" if state.ui.level.is_overview() => Some(Msg::Show(Level::Member)),
+        "I" if state.stage.ui.level.is_overview() => Some(Msg::Show(Level::Member)),
         "I" => Some(Msg::Overview),
-        "S" if matches!(state.ui.level, Level::Rows | Level::Terms) => {
+        "S" if matches!(state.stage.ui.level, Level::Rows | Level::Terms) => {
             Some(Msg::Show(Level::Cluster))
         }
         "S" => Some(Msg::Show(Level::Rows)),

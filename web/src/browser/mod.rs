@@ -95,7 +95,7 @@ fn before_leaving(state: &Rc<RefCell<State>>) -> EventListener {
         if state.has_unsaved_changes() {
             state.save();
         }
-        if state.is_fleeting() {
+        if state.storage.is_fleeting(&state.stage) {
             event.prevent_default();
         }
     })

@@ -15,15 +15,17 @@ use engine::{
         script::syntax::print,
     },
 };
-use figures::read::staging::staging;
-use figures::{omitted::Diagram, read::modules::Leg};
+use figures::{
+    omitted::Diagram,
+    read::{modules::Leg, staging::staging},
+};
 use model::{
     explain::{self, rule::Rule},
     present::tools::why::named_decision,
     state::{
-        State,
         lab::Lab,
         msg::{Msg, StoryMsg},
+        stage::Stage,
         story::cursor::StoryCursor,
     },
     text::Words,
@@ -31,36 +33,36 @@ use model::{
 use yew::prelude::*;
 
 /// Returns the headline of the open step or member, and the sentence below it.
-pub fn sentences(words: Words, state: &State) -> Option<(String, String)> {
+pub fn sentences(words: Words, stage: &Stage) -> Option<(String, String)> {
     let text = &words.story;
-    let member = state.member()?;
-    let open = state.mode().story;
+    let member = stage.member()?;
+    let open = stage.mode().story;
     let step = open.and_then(|open| open.story.steps[..open.done].last());
-    let server = state.lab.timeline().world().machine(member).and_then(|it| it.server.as_ref());
+    let server = stage.lab.timeline().world().machine(member).and_then(|it| it.server.as_ref());
     Some(match (step, server.map(|server| server.store().revision())) {
         (Some(step), _) if step.kind == Kind::Other => words.other_step(step),
         (Some(step), _) => {
-            let headline = module_caption(words, state);
+            let headline = module_caption(words, stage);
             (headline.unwrap_or_else(|| words.engine(&step.headline)), words.engine(&step.text))
         }
         (None, None) => {
-            (text.down(member), why_down(words, state.lab.timeline().world(), member).into())
+            (text.down(member), why_down(words, stage.lab.timeline().world(), member).into())
         }
         (None, Some(revision)) => (text.holds(member, revision), text.holds_more.into()),
     })
 }
 
 /// Those two sentences, and the links to their reasons.
-pub fn headline(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let open = state.mode().story;
-    let Some((title, more)) = sentences(words, state) else { return Html::default() };
+pub fn headline(words: Words, stage: &Stage, on: &Callback<Msg>) -> Html {
+    let open = stage.mode().story;
+    let Some((title, more)) = sentences(words, stage) else { return Html::default() };
     // a live member changes too often to be read aloud
     html! {
         <>
             <div class="told" aria-live={open.map(|_| "polite")}>
                 <h1>{ sentence(&title) }</h1><p class="more">{ sentence(&more) }</p>
             </div>
-            if let Some(open) = open { { reasons(words, &state.lab, open, on) } }
+            if let Some(open) = open { { reasons(words, &stage.lab, open, on) } }
         </>
     }
 }
@@ -92,10 +94,10 @@ pub fn plain_sentence(text: &str) -> String {
 
 /// What stands below the card: the reason for the open step, and what has become of the request. A
 /// lesson has no trail of its own, so there it also has the step and the buttons.
-pub fn details(words: Words, state: &State, open: &StoryCursor, on: &Callback<Msg>) -> Html {
-    let (lab, text, story) = (&state.lab, &words.story, &open.story);
+pub fn details(words: Words, stage: &Stage, open: &StoryCursor, on: &Callback<Msg>) -> Html {
+    let (lab, text, story) = (&stage.lab, &words.story, &open.story);
     let emit = |msg: StoryMsg| send(on, Msg::Story(msg));
-    let is_in_lesson = state.mode().step.is_open;
+    let is_in_lesson = stage.mode().step.is_open;
     let is_at_end = !open.has_more() && story.over;
     let step = story.steps[..open.done].last();
     html! {
@@ -172,13 +174,13 @@ fn why(words: Words, lab: &Lab, open: &StoryCursor, step: &Step, on: &Callback<M
 }
 
 /// Returns the command that's being played: its request, or else the last action so far.
-pub fn command(state: &State) -> Option<String> {
-    let request = state.mode().story.and_then(|open| open.story.focus.request.clone());
+pub fn command(stage: &Stage) -> Option<String> {
+    let request = stage.mode().story.and_then(|open| open.story.focus.request.clone());
     if let Some(request) = request.filter(|request| !request.is_stream()) {
         let is_plain = kubernetes::readable(&request) == request;
         return is_plain.then(|| print::call(&Call::new(request).without_passwords()));
     }
-    let action = &recent_acts(state.lab.timeline()).next()?.action;
+    let action = &recent_acts(stage.lab.timeline()).next()?.action;
     let last =
         if action.relayed().is_some() { print::action(action) } else { print::readable(action) };
     (last.len() <= COMMAND_MAX).then_some(last)
@@ -188,11 +190,11 @@ pub fn command(state: &State) -> Option<String> {
 const COMMAND_MAX: usize = 80;
 
 /// Returns the words for the open step of a story, if the map of modules is on the stage and has its own.
-fn module_caption(words: Words, state: &State) -> Option<String> {
-    if model::present::stage::omitted(state).diagram != Some(Diagram::Modules) {
+fn module_caption(words: Words, stage: &Stage) -> Option<String> {
+    if model::present::stage::omitted(stage).diagram != Some(Diagram::Modules) {
         return None;
     }
-    let cursor = state.mode().story?;
-    let leg = Leg::all(state.lab.timeline(), &cursor.story, cursor.done).pop()?;
+    let cursor = stage.mode().story?;
+    let leg = Leg::all(stage.lab.timeline(), &cursor.story, cursor.done).pop()?;
     Some(words.modules.hop(leg.hop?, &leg.subject))
 }

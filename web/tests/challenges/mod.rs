@@ -72,7 +72,7 @@ impl Challenge {
         Challenge {
             number,
             goal: session.step().goal.clone().expect("a task"),
-            start: tab.state.lab.timeline().clone(),
+            start: tab.state.stage.lab.timeline().clone(),
             writes: writes.map(|(key, value)| (key.into(), value.into())).collect(),
             wins: 0,
             losses: 0,

@@ -49,7 +49,7 @@ impl Visitor {
 
     /// Returns how many characters the terminal has, apart from a watch's events, which it folds.
     fn printed(&self) -> usize {
-        let lines = self.tab.state.lab.terminals.scrollback.lines().iter();
+        let lines = self.tab.state.stage.lab.terminals.scrollback.lines().iter();
         lines
             .map(|line| line.text.to_string())
             .filter(|it| !it.starts_with("PUT"))
@@ -59,20 +59,26 @@ impl Visitor {
 
     pub fn picture(&self) -> CloseUp {
         let state = &self.tab.state;
-        let part = state.ui.level.part().expect("a close-up");
-        chosen(&state.lab, state.member().unwrap(), part, &state.ui.options.choice)
+        let part = state.stage.ui.level.part().expect("a close-up");
+        chosen(
+            &state.stage.lab,
+            state.stage.member().unwrap(),
+            part,
+            &state.stage.ui.options.choice,
+        )
     }
 
     /// Clicks, and waits until one picture has all these texts.
     #[track_caller]
     pub fn click(&mut self, kind: OfferKind, wanted: &[&str]) {
         let state = &self.tab.state;
-        let machine = state.lab.timeline().world().machine(state.member().unwrap()).unwrap();
+        let machine =
+            state.stage.lab.timeline().world().machine(state.stage.member().unwrap()).unwrap();
         let all = offers(
-            &state.lab,
+            &state.stage.lab,
             machine,
-            state.ui.level.part().unwrap(),
-            &state.ui.options.choice,
+            state.stage.ui.level.part().unwrap(),
+            &state.stage.ui.options.choice,
             &mut WalIndex::default(),
         );
         let offer = all.into_iter().find(|it| it.label == Label::CloseUp(kind));
@@ -150,7 +156,8 @@ fn only_a_defragmentation_shrinks_the_file() {
         visitor.click(kind, &[wanted]);
         visitor.tab.wait(15_000.0);
         let state = &visitor.tab.state;
-        let machine = state.lab.timeline().world().machine(state.member().unwrap()).unwrap();
+        let machine =
+            state.stage.lab.timeline().world().machine(state.stage.member().unwrap()).unwrap();
         machine.server.as_ref().unwrap().store().backend().sizes().0
     };
     let filled = size_after(FillPages, EN.closeup.file);
@@ -201,8 +208,9 @@ fn the_key_index_follows_your_read_once_it_is_served() {
 #[test]
 fn the_composer_has_prefixes_and_leases() {
     let mut tab = Tab::playing("put app/a 1; put app/b 2; lease grant 60");
-    let lease = unused_lease(tab.state.lab.timeline().world());
-    let mut answer = |composer: Composer| tab.script(&composer.command(tab.state.lab.timeline()));
+    let lease = unused_lease(tab.state.stage.lab.timeline().world());
+    let mut answer =
+        |composer: Composer| tab.script(&composer.command(tab.state.stage.lab.timeline()));
     let verb = |verb| Composer::default().with_verb(verb);
     let about = |lease_request| Composer { lease, lease_request, ..verb(Verb::Lease) };
 
@@ -232,7 +240,7 @@ fn a_read_that_finds_nothing_lights_no_row() {
 fn the_buttons_stay_with_the_chosen_lease() {
     let mut visitor = Visitor::open(Part::Leases);
     visitor.tab.script("lease grant 20; lease grant 30; run 5s");
-    let at = unused_lease(visitor.tab.state.lab.timeline().world());
+    let at = unused_lease(visitor.tab.state.stage.lab.timeline().world());
     visitor.tab.hand(GestureMsg::Choose(Part::Leases, Choice { at, ..Choice::default() }));
     visitor.click(Attach, &["toy"]);
     visitor.click(Revoke, &["revoked", "toy"]);

@@ -27,7 +27,7 @@ use std::collections::BTreeSet;
 fn send(tab: &mut Tab, key: &str, condition: Condition) -> String {
     let composer =
         Composer { verb: Some(Verb::Txn), key: Some(key.into()), condition, ..Composer::default() };
-    tab.script(&composer.command(tab.state.lab.timeline()))
+    tab.script(&composer.command(tab.state.stage.lab.timeline()))
 }
 
 #[test]
@@ -60,10 +60,10 @@ fn your_transaction_opens_its_close_up_once() {
     let mut tab = Tab::playing("put score 8");
     tab.send(Msg::Show(Level::Member));
     tab.type_line("only-if value score = 12 then put score 13");
-    assert_eq!(tab.state.ui.level, Level::Part(Part::Txn));
+    assert_eq!(tab.state.stage.ui.level, Level::Part(Part::Txn));
     tab.send(Msg::Show(Level::Member));
     tab.wait(5000.0);
-    assert_eq!(tab.state.ui.level, Level::Member);
+    assert_eq!(tab.state.stage.ui.level, Level::Member);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn what_is_found_is_what_the_store_had_before_the_entry() {
             _ => EN.closeup.found_nothing.into(),
         };
         let response = tab.script(&line);
-        let close_up = following(&tab.state.lab, MachineId(1), Part::Txn);
+        let close_up = following(&tab.state.stage.lab, MachineId(1), Part::Txn);
         shows(&close_up, &[&found, response.lines().next().unwrap()]);
         assert_eq!(
             close_up.answer == EN.closeup.took_then,
@@ -108,11 +108,11 @@ fn what_is_found_is_what_the_store_had_before_the_entry() {
         );
         assert_eq!(faults(&close_up.scene), [""; 0]);
         let branches =
-            chosen(&tab.state.lab, MachineId(1), Part::Txn, &layer(CloseUpLayer::Branches));
+            chosen(&tab.state.stage.lab, MachineId(1), Part::Txn, &layer(CloseUpLayer::Branches));
         shows(&branches, &[&found]);
         let is_logged =
-            tab.state.lab.timeline().world().machine(MachineId(1)).and_then(|machine| {
-                let (lab, choice) = (&tab.state.lab, &Choice::default());
+            tab.state.stage.lab.timeline().world().machine(MachineId(1)).and_then(|machine| {
+                let (lab, choice) = (&tab.state.stage.lab, &Choice::default());
                 Txn::read(lab.timeline(), lab.steps(), machine, choice).last()?.index
             });
         answers.insert((close_up.answer.clone(), is_logged.is_some()));
@@ -124,8 +124,9 @@ fn what_is_found_is_what_the_store_had_before_the_entry() {
 fn a_comparison_after_a_false_one_is_not_evaluated() {
     let mut tab =
         Tab::playing("put a 1; only-if mod a = 2 and value a = 5 and version a = 1 then del a");
-    let picture =
-        |tab: &Tab| chosen(&tab.state.lab, MachineId(2), Part::Txn, &layer(CloseUpLayer::Branches));
+    let picture = |tab: &Tab| {
+        chosen(&tab.state.stage.lab, MachineId(2), Part::Txn, &layer(CloseUpLayer::Branches))
+    };
     shows(
         &picture(&tab),
         &[&EN.closeup.found_mod(2), &EN.closeup.found_value("1"), EN.closeup.found_skipped],

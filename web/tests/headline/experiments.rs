@@ -50,7 +50,7 @@ fn in_each_cluster(check: impl Fn(&mut Visitor)) {
         let mut visitor = Visitor { tab, clicks: 0, context };
         check(&mut visitor);
         assert!(visitor.clicks <= CLICKS_MAX, "{}", visitor.context);
-        assert_eq!(visitor.tab.state.lab.broken(), [], "{}", visitor.context);
+        assert_eq!(visitor.tab.state.stage.lab.broken(), [], "{}", visitor.context);
     }
 }
 
@@ -69,7 +69,7 @@ impl Visitor {
     /// Clicks the suggestion below the headline, which must have this label.
     #[track_caller]
     fn click(&mut self, label: &str) {
-        let lab = &self.tab.state.lab;
+        let lab = &self.tab.state.stage.lab;
         let shortcut = true_claim(lab, &self.context).shortcut(lab);
         let shortcut =
             shortcut.unwrap_or_else(|| panic!("{}: nothing offers {label}", self.context));
@@ -83,7 +83,7 @@ impl Visitor {
     fn reads(&mut self, words: &str) -> Scene {
         let mut said = Vec::new();
         for _ in 0..150 {
-            let claim = true_claim(&self.tab.state.lab, &self.context);
+            let claim = true_claim(&self.tab.state.stage.lab, &self.context);
             let sentences = Words::EN.claim(&claim);
             if has_phrase(&format!("{} {}", sentences.title, sentences.reason), words) {
                 let mut scene = self.tab.picture().scene;
@@ -100,7 +100,7 @@ impl Visitor {
     }
 
     fn world(&self) -> &World {
-        self.tab.state.lab.timeline().world()
+        self.tab.state.stage.lab.timeline().world()
     }
 
     fn leader(&self) -> MachineId {
@@ -116,7 +116,7 @@ impl Visitor {
     }
 
     fn has_decided(&self, name: &str) -> bool {
-        let moments = self.tab.state.lab.timeline().moments();
+        let moments = self.tab.state.stage.lab.timeline().moments();
         moments.iter().flat_map(|it| &it.traces).any(|it| it.what.variant() == name)
     }
 }
@@ -201,7 +201,7 @@ fn a_link_is_cut_in_the_direction_that_you_choose() {
         in_each_cluster(|visitor| {
             let (leader, follower) = (visitor.leader(), visitor.follower());
             let (from, to) = if is_from_leader { (leader, follower) } else { (follower, leader) };
-            let frame = frame(visitor.tab.state.lab.timeline());
+            let frame = frame(visitor.tab.state.stage.lab.timeline());
             let button = cut_direction(Words::EN, &frame, Peer::Member(from), Peer::Member(to));
             // its group in the member's menu is folded
             visitor.clicks += 1;
@@ -369,7 +369,7 @@ fn a_watch_that_has_waited_for_its_first_connection_has_not_resumed() {
         visitor.tab.script(&format!("restart {down}; run 12s"));
 
         assert_eq!(visitor.server(down).watches().watchable().watchers().count(), 1);
-        let steps = visitor.tab.state.lab.steps().all();
+        let steps = visitor.tab.state.stage.lab.steps().all();
         assert!(!steps.iter().any(|step| matches!(step.kind, StepKind::WatchResumed { .. })));
     });
 }
@@ -423,7 +423,7 @@ fn a_write_does_not_wait_for_one_slow_follower() {
         visitor.tab.script(&format!("run 300ms; fsync {follower} 500ms"));
         visitor.tab.type_line(&format!("put pet dog --endpoints={leader}"));
         for _ in 0..40 {
-            let claim = true_claim(&visitor.tab.state.lab, &visitor.context);
+            let claim = true_claim(&visitor.tab.state.stage.lab, &visitor.context);
             assert!(!has_phrase(&EN.claim(&claim).reason, EN.outcome.slow_disk), "{claim:?}");
             visitor.tab.wait(100.0);
         }
@@ -437,6 +437,6 @@ fn a_candidate_whose_term_is_over_is_no_longer_said_to_be_asking() {
     tab.script(
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );
-    let reason = Words::EN.claim(&true_claim(&tab.state.lab, "campaign n7")).reason;
+    let reason = Words::EN.claim(&true_claim(&tab.state.stage.lab, "campaign n7")).reason;
     assert!(has_phrase(&reason, &fill_gap(EN.steps.later_term[1], "term", 10)), "{reason}");
 }

@@ -10,7 +10,7 @@ fn a_stale_read_stands_after_the_write_that_it_misses() {
     let tab = after(
         "isolate n1; put pet owl --endpoints=n4; c2: get pet --consistency=s --endpoints=n1; run 200ms",
     );
-    let view = HistoryCache::default().view(tab.state.lab.timeline(), &None);
+    let view = HistoryCache::default().view(tab.state.stage.lab.timeline(), &None);
     for size in [DESKTOP, PHONE] {
         let scene =
             history::scene(Words::EN.pictures(), Theme::estimated(), &view, size, &|text| {
@@ -26,7 +26,7 @@ fn a_stale_read_stands_after_the_write_that_it_misses() {
 #[test]
 fn each_operation_has_its_value_and_a_point_within_its_bar() {
     let tab = after("load 20/s mix --keys=1 --clients=3 --for=1s");
-    let view = HistoryCache::default().view(tab.state.lab.timeline(), &None);
+    let view = HistoryCache::default().view(tab.state.stage.lab.timeline(), &None);
     assert_eq!(view.rows.len(), 12);
     for size in [DESKTOP, PHONE] {
         let scene =

@@ -44,14 +44,14 @@ const PARTITION: &str =
 fn after(lines: &str) -> Tab {
     let mut tab = Tab::open("view=lanes");
     tab.script("cluster 5 --seed=7; run until leader; run 1s; put pet cat; del pet; put pet dog; run 300ms");
-    assert_eq!(tab.state.lab.timeline().world().leader(), Some(MachineId(4)));
+    assert_eq!(tab.state.stage.lab.timeline().world().leader(), Some(MachineId(4)));
     tab.script(lines);
     tab.send(Msg::Pause);
     tab
 }
 
 fn view(tab: &Tab) -> LanesView<'_> {
-    stage::lanes(&tab.state)
+    stage::lanes(&tab.state.stage)
 }
 
 fn draw(words: Words, view: &LanesView, size: (i32, i32)) -> Scene {
@@ -117,7 +117,8 @@ fn a_read_has_four_numbered_hops_and_names_each_wait() {
 #[test]
 fn a_read_is_compared_with_the_other_kind_in_one_picture() {
     let mut tab = after("get pet --endpoints=n1");
-    let (_, compare) = lanes::compare_reads(Words::EN, &tab.state.lab).expect("it was a read");
+    let (_, compare) =
+        lanes::compare_reads(Words::EN, &tab.state.stage.lab).expect("it was a read");
     tab.send(compare);
     tab.script("run 1s");
     assert_says(
@@ -129,7 +130,7 @@ fn a_read_is_compared_with_the_other_kind_in_one_picture() {
             EN.ring.phrase(Phrase::StillLeader),
         ],
     );
-    assert!(lanes::compare_reads(Words::EN, &tab.state.lab).is_none());
+    assert!(lanes::compare_reads(Words::EN, &tab.state.stage.lab).is_none());
 }
 
 #[test]
@@ -190,7 +191,7 @@ fn the_picture_grows_on_an_axis_that_stands_still() {
         tab.type_line(line);
         let LanesView { scale, lanes, .. } = view(&tab);
         let mut counts = Vec::new();
-        while tab.state.lab.timeline().now() < scale.window.to {
+        while tab.state.stage.lab.timeline().now() < scale.window.to {
             tab.script("run 10ms");
             let later = view(&tab);
             assert_eq!((&later.scale, &later.lanes), (&scale, &lanes), "{line}");
@@ -209,7 +210,7 @@ fn going_to_a_message_keeps_the_picture_until_the_next_action() {
     let messages = view(&tab).messages;
     let first = messages[0];
     tab.send(Msg::Lanes(LanesMsg::Choose(view(&tab).choice(&first))));
-    assert_eq!(tab.state.lab.timeline().cursor(), first.cause);
+    assert_eq!(tab.state.stage.lab.timeline().cursor(), first.cause);
     assert_eq!((view(&tab).chosen, view(&tab).messages), (Some(first), messages));
 
     tab.script("get pet --consistency=s");
@@ -290,7 +291,7 @@ fn the_tables_have_messages_waits_faults_and_roles() {
 #[test]
 fn after_a_zoom_and_a_chosen_message_the_picture_follows_the_playhead_again() {
     let mut tab = after("put a 1");
-    let (earlier, scale) = (tab.state.lab.timeline().cursor(), view(&tab).scale);
+    let (earlier, scale) = (tab.state.stage.lab.timeline().cursor(), view(&tab).scale);
     tab.script("run 1s; put b 2");
     tab.send(Msg::Pause);
     tab.send(Msg::Lanes(LanesMsg::ZoomIn(view(&tab).scale.zoomed(None).unwrap())));
@@ -343,7 +344,7 @@ fn a_stream_is_only_open_until_its_command_ends() {
     assert_says(&after("watch pet; run 300ms"), &[EN.lanes.stream]);
 
     let mut tab = after("lease grant 60");
-    let lease = unused_lease(tab.state.lab.timeline().world()).expect("the lease");
+    let lease = unused_lease(tab.state.stage.lab.timeline().world()).expect("the lease");
     tab.script(&format!("lease keep-alive --once {lease:x}; run 1s"));
     assert_says(&tab, &[EN.lanes.stream_ended]);
 }

@@ -3,8 +3,10 @@
 mod random;
 
 use crate::{checks::legible::faults, support::tab::Tab};
-use figures::read::modules::Module;
-use figures::scene::{Element, ElementKind, Hue, Scene, Style, Theme};
+use figures::{
+    read::modules::Module,
+    scene::{Element, ElementKind, Hue, Scene, Style, Theme},
+};
 use model::{
     present::figure::FigurePlan,
     state::{
@@ -51,10 +53,10 @@ fn open(flags: &str, commands: &str, directions: &str) -> Tab {
 }
 
 fn scene(state: &State) -> Scene {
-    let plan = FigurePlan::of_lesson(state.lesson_session().expect("a lesson"))[0];
+    let plan = FigurePlan::of_lesson(state.stage.lesson_session().expect("a lesson"))[0];
     let [_, wide] = [358, 780].map(|width| {
         let room = (width, size::height(&plan, None, width));
-        let scene = FigurePainter::new(Words::EN, Theme::estimated()).members(state, room);
+        let scene = FigurePainter::new(Words::EN, Theme::estimated()).members(&state.stage, room);
         assert_eq!((faults(&scene), (scene.width, scene.height)), (Vec::new(), room));
         scene
     });
@@ -66,8 +68,8 @@ fn watch(tab: &mut Tab) -> Vec<String> {
     let mut captions = Vec::new();
     for _ in 0..200 {
         scene(&tab.state);
-        captions.extend(sentences(Words::EN, &tab.state).map(|(caption, _)| caption));
-        if !tab.state.is_playing() {
+        captions.extend(sentences(Words::EN, &tab.state.stage).map(|(caption, _)| caption));
+        if !tab.state.stage.is_playing() {
             captions.dedup();
             return captions;
         }
@@ -82,7 +84,7 @@ const WITH_BUTTON: &str = "story step: answered\npicture play: last action\npict
 #[test]
 fn the_button_plays_every_step_of_a_put_although_they_share_moments() {
     let mut tab = open("", PUT, WITH_BUTTON);
-    assert!(lit(&scene(&tab.state)).is_empty() && !tab.state.is_playing());
+    assert!(lit(&scene(&tab.state)).is_empty() && !tab.state.stage.is_playing());
 
     for _ in 0..2 {
         tab.send(Msg::Article(ArticleMsg::Press));
@@ -92,7 +94,7 @@ fn the_button_plays_every_step_of_a_put_although_they_share_moments() {
         assert_eq!(captions.len(), parts.len(), "{captions:#?}");
         assert!(captions.iter().zip(parts).all(|(it, part)| it.contains(part)), "{captions:#?}");
         assert_eq!(lit(&scene(&tab.state)), MODULES);
-        assert!(tab.state.figure_control().is_some_and(|it| it.is_over));
+        assert!(tab.state.stage.figure_control().is_some_and(|it| it.is_over));
     }
 }
 

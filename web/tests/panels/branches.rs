@@ -17,7 +17,7 @@ fn Part(props: &ChildrenProps) -> Html {
 fn the_branches_are_one_line_until_you_open_them() {
     let mut tab = Tab::led();
     tab.script("put a 1; undo; put a 2; undo; put a 3; branch 2");
-    let view = BranchesView::new(tab.state.lab.timeline(), None).expect("three branches");
+    let view = BranchesView::new(tab.state.stage.lab.timeline(), None).expect("three branches");
 
     let children = timeline::tree(Words::EN, &view, &Callback::noop());
     let html = render::<Part>(ChildrenProps { children });

@@ -159,7 +159,7 @@ fn the_progress_of_a_restore_does_not_look_like_an_error() {
     let html = terminals(TerminalsProps {
         words: Words::EN,
         open: vec![FIRST],
-        back: tab.state.lab.terminals.scrollback.clone(),
+        back: tab.state.stage.lab.terminals.scrollback.clone(),
         pending: Vec::new(),
         paused: true,
         playhead: None,

@@ -37,7 +37,7 @@ fn painter() -> FigurePainter {
 }
 
 fn picture(state: &State, room: (i32, i32)) -> ProgramsPicture {
-    painter().programs(state, room).expect("it has steps")
+    painter().programs(&state.stage, room).expect("it has steps")
 }
 
 fn open(tab: &mut Tab, layer: CloseUpLayer) {
@@ -285,7 +285,7 @@ fn the_history_is_the_same_if_it_is_read_in_parts() {
     for line in ["isolate c2; run 8s", "heal; run 1s", "cancel c2; run 1s"] {
         tab.script(line);
         let (kept, fresh) =
-            (painter.programs(&tab.state, LAPTOP).unwrap(), picture(&tab.state, LAPTOP));
+            (painter.programs(&tab.state.stage, LAPTOP).unwrap(), picture(&tab.state, LAPTOP));
         assert_eq!((kept.view, kept.chart), (fresh.view, fresh.chart), "{line}");
     }
 
@@ -306,7 +306,7 @@ fn the_history_is_the_same_if_it_is_read_in_parts() {
 fn every_line_of_the_menus_does_what_it_says() {
     let mut tab = after("");
     for work in Work::ALL {
-        tab.type_line(&work.line(new_client(tab.state.lab.timeline().world())));
+        tab.type_line(&work.line(new_client(tab.state.stage.lab.timeline().world())));
     }
     tab.script("run 2500ms");
     assert_shows(&tab, LAPTOP, &[&fill_gap(EN.programs.sent, "all", 600), EN.ring.event]);
@@ -316,7 +316,7 @@ fn every_line_of_the_menus_does_what_it_says() {
     let program = |tab: &Tab| view(tab).all().find(|it| it.id.client == 2).cloned().unwrap();
     for is_hindered in [true, false] {
         for action in ClientAction::possible(&program(&tab)) {
-            tab.type_line(&action.line(tab.state.lab.timeline().world(), 2));
+            tab.type_line(&action.line(tab.state.stage.lab.timeline().world(), 2));
         }
         let it = program(&tab);
         assert_eq!([it.is_paused, it.slower > Time(0), it.is_cut_off], [is_hindered; 3]);
@@ -327,7 +327,7 @@ fn every_line_of_the_menus_does_what_it_says() {
 fn ten_clients_and_a_thousand_keys_are_folded_and_counted() {
     let clients = String::from_iter((2..=11).map(|id| format!("c{id}: lock job; run 50ms; ")));
     let tab = after(&format!("load 2000/s put --keys=1000 --clients=20 --for=5s; {clients}run 1s"));
-    let world = tab.state.lab.timeline().world();
+    let world = tab.state.stage.lab.timeline().world();
     let stored = servers(world).map(|it| it.store().key_indices().count()).max().unwrap();
     assert!(stored > 1000, "{stored}");
 

@@ -162,24 +162,24 @@ fn each_belief_key_and_lease_agrees_with_the_engine() {
         let mut lines = String::new();
         for _ in 0..24 {
             let line = format!("{}; run {}ms", random_line(&mut rng), 1 << rng.below(11));
-            line.split("; ").for_each(|command| _ = tab.state.run_script(command));
+            line.split("; ").for_each(|command| _ = tab.state.input().run_script(command));
             lines += &format!("{line}; ");
 
             let room = ROOMS[rng.below(3) as usize];
             open(&mut tab, CloseUpLayer::Beliefs);
-            let over_time = painter.programs(&tab.state, room).expect("it has steps");
+            let over_time = painter.programs(&tab.state.stage, room).expect("it has steps");
             assert_eq!(flaws(&over_time.scene), [""; 0], "{room:?} {lines}");
             check_lanes(&over_time);
 
             open(&mut tab, CloseUpLayer::First);
             let ProgramsPicture { view, scene, .. } =
-                painter.programs(&tab.state, room).expect("it has steps");
+                painter.programs(&tab.state.stage, room).expect("it has steps");
             assert_eq!(flaws(&scene), [""; 0], "{room:?} {lines}");
             let red =
                 scene.elements.iter().filter(|it| it.classes == "belief" && it.hue == Hue::Alarm);
             assert_eq!(red.count(), view.shown.iter().filter(|it| it.is_wrong()).count());
 
-            let world = tab.state.lab.timeline().world();
+            let world = tab.state.stage.lab.timeline().world();
             let newest =
                 servers(world).max_by_key(|it| (it.store().revision(), it.term(), it.is_leader()));
             let keys = view.etcd.store.as_ref().map(|it| it.keys.as_ref().expect("it runs"));

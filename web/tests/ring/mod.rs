@@ -100,7 +100,7 @@ fn every_message_of_a_read_says_what_it_wants() {
 
 #[test]
 fn the_first_screen_has_one_candidate_and_no_cards() {
-    let mut lab = crate::support::tab::Tab::open("").state.lab;
+    let mut lab = crate::support::tab::Tab::open("").state.stage.lab;
     assert_eq!(
         words_in_flight(&mut lab, 250),
         [Phrase::PreVote, Phrase::Yes, Phrase::Vote, Phrase::Heartbeat]

@@ -120,14 +120,18 @@ fn a_figure_fits_its_stage_in_random_runs() {
 
 /// Returns what's wrong with a section's figure at both widths, if it has the rows.
 fn misfits_of_section(state: &State) -> Vec<String> {
-    if !state.is_article() || shown_level(state) != Level::Rows {
+    if !state.stage.is_article() || shown_level(&state.stage) != Level::Rows {
         return Vec::new();
     }
-    let frame = frame(state.lab.timeline());
+    let frame = frame(state.stage.lab.timeline());
     let misfits = [LAPTOP, PHONE].map(|width| {
         let size = (
             width,
-            height(frame.members.len(), &model::present::stage::figure(state).without, width),
+            height(
+                frame.members.len(),
+                &model::present::stage::figure(&state.stage).without,
+                width,
+            ),
         );
         let (words, room) = (Words::EN, Room::new(size.0 as u32, size.1 as u32));
         let picture = drawing::of_state(words, state, room, true);
@@ -153,7 +157,7 @@ fn the_figures_of_lessons_fit_their_stages_while_they_play() {
                     found.extend(
                         misfits_of_section(&tab.state).iter().map(|it| format!("{address}: {it}")),
                     );
-                    if !tab.state.is_playing() {
+                    if !tab.state.stage.is_playing() {
                         break;
                     }
                     tab.wait(1700.0);

@@ -55,7 +55,7 @@ fn figures(name: &str) -> Vec<(String, State)> {
     let mut figures = Vec::new();
     for (at, step) in session.lesson.steps.iter().enumerate() {
         let state = State::at_end_of_step(session.at(at));
-        if state.ui.level != Level::Member {
+        if state.stage.ui.level != Level::Member {
             continue;
         }
         figures.push((format!("{name}.{}", at + 1), state));
@@ -77,8 +77,8 @@ fn all_figures() -> impl Iterator<Item = (String, State)> {
 }
 
 fn figure_height(state: &State, width: i32) -> i32 {
-    let omitted = model::present::stage::omitted(state);
-    let members = omitted.shown_members(state.lab.timeline().world().members() as usize);
+    let omitted = model::present::stage::omitted(&state.stage);
+    let members = omitted.shown_members(state.stage.lab.timeline().world().members() as usize);
     inside::height(&Theme::estimated(), omitted, members, width)
 }
 

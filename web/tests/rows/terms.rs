@@ -75,7 +75,7 @@ fn figure_7_has_the_papers_logs_with_indexes_16_and_terms_1_higher() {
         "11122233333",
     ];
     let tab = figure_7();
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     assert!(lab.figure_7().is_some());
     let scenes = [ROOMS[0], ROOMS[2], ROOMS[7]].map(|room| draw(lab, Words::EN, room).scene);
     for (member, terms) in (1..).map(MachineId).zip(paper) {
@@ -86,7 +86,7 @@ fn figure_7_has_the_papers_logs_with_indexes_16_and_terms_1_higher() {
             assert!(scenes.iter().all(|scene| scene.find(&id).is_some()), "{id}");
         }
     }
-    assert_eq!(Tab::led().state.lab.figure_7(), None);
+    assert_eq!(Tab::led().state.stage.lab.figure_7(), None);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn each_candidate_in_figure_7_begins_with_the_same_logs() {
     for candidate in [1, 2, 3, 4, 5, 6, 7, 7, 1] {
         choose(&mut tab, candidate);
         tab.script("run 500ms");
-        let lab = &tab.state.lab;
+        let lab = &tab.state.stage.lab;
         let wins = [1, 2, 4, 5].contains(&candidate);
         assert_eq!(lab.timeline().world().leader(), wins.then_some(MachineId(candidate)));
         shows(&scene(lab), Some(candidate), &[if wins { "a majority ✓" } else { "lost" }]);
@@ -108,7 +108,7 @@ fn the_picture_and_the_table_say_why_a_candidate_lost() {
     tab.reload();
     choose(&mut tab, 6);
     tab.wait(60_000.0);
-    let Picture { rows, scene, .. } = draw(&tab.state.lab, Words::EN, ROOMS[0]);
+    let Picture { rows, scene, .. } = draw(&tab.state.stage.lab, Words::EN, ROOMS[0]);
     shows(
         &scene,
         Some(1),
@@ -117,7 +117,7 @@ fn the_picture_and_the_table_say_why_a_candidate_lost() {
     shows(&scene, Some(3), &["yes", EN.rows.reason(Reason::Shorter)]);
     shows(&scene, Some(6), &["lost", &EN.rows.out_of_reach(4)]);
 
-    let table = printed(&terms_tables(Words::EN, &rows, &tab.state.lab));
+    let table = printed(&terms_tables(Words::EN, &rows, &tab.state.stage.lab));
     let reason = EN.rows.reason(Reason::LongerButLower);
     assert!(
         table.contains(&format!("n7 | … 2 2 2 3 3 3 4 4 4 4 4 | 27 | yes · {reason}")),
@@ -132,7 +132,7 @@ fn a_probe_goes_back_before_the_entries_come_and_no_column_moves() {
     let (mut phases, mut places) = (Vec::new(), BTreeSet::new());
     for _ in 0..200 {
         tab.wait(100.0);
-        let scene = scene(&tab.state.lab);
+        let scene = scene(&tab.state.stage.lab);
         let signs =
             texts(&scene, Some(7)).into_iter().filter(|it| ["yes", "×", "?", "✓"].contains(it));
         phases.push(String::from_iter(signs));
@@ -153,7 +153,7 @@ fn a_probe_goes_back_before_the_entries_come_and_no_column_moves() {
     assert_eq!(phases, ["yes", "×", "×?", "×✓"]);
     assert_eq!(places.len(), 1);
     shows(
-        &scene(&tab.state.lab),
+        &scene(&tab.state.stage.lab),
         Some(7),
         &[
             &[EN.rows.probe_differs(26), EN.rows.probe_matches(19)].join(" → "),
@@ -168,15 +168,15 @@ fn a_candidate_whose_term_is_over_has_lost() {
     tab.script(
         "isolate n7; campaign n3; run 200ms; campaign n3; run 200ms; heal; campaign n7; run 200ms",
     );
-    shows(&scene(&tab.state.lab), Some(1), &["ignored", EN.rows.reason(Reason::LaterTerm)]);
-    shows(&scene(&tab.state.lab), Some(7), &["lost"]);
+    shows(&scene(&tab.state.stage.lab), Some(1), &["ignored", EN.rows.reason(Reason::LaterTerm)]);
+    shows(&scene(&tab.state.stage.lab), Some(7), &["lost"]);
 }
 
 #[test]
 fn a_yes_stands_when_a_late_copy_of_the_request_is_refused() {
     let mut tab = figure_7();
     tab.script("campaign n5; run until became-leader");
-    let mut exchange = Exchange::new(tab.state.lab.playhead(), Section::default());
+    let mut exchange = Exchange::new(tab.state.stage.lab.playhead(), Section::default());
     let votes = &mut exchange.round.as_mut().expect("its election").votes;
     let Vote { voter, moment, .. } = votes[0];
     votes.push(Vote {
@@ -347,7 +347,7 @@ fn nine_logs_stay_readable_under_a_load() {
 fn figure_8_names_its_entries_in_every_room() {
     let tab = Tab::open("lesson=10-figure-8.1");
     for room in ROOMS {
-        let scene = draw(&tab.state.lab, Words::EN, room).scene;
+        let scene = draw(&tab.state.stage.lab, Words::EN, room).scene;
         assert!(texts(&scene, Some(3)).iter().any(|it| it.contains("dog")), "{room:?}");
     }
 }

@@ -112,6 +112,17 @@ const PAGE_LAYERS: &[&str] = &[
     "state::guide",
     "state::address",
     "state::storage",
+    "state::learn",
+    "state::article",
+    "state::files",
+    "state::msg",
+    "state::stage",
+    "state::input",
+    "state::persistence",
+    "state::navigator",
+    "state::editor",
+    "state::reader",
+    "state::router",
     "state",
     "explain",
     "present",
@@ -151,9 +162,7 @@ fn page_layer_of(path: &str) -> Option<usize> {
 /// Returns the paths that a file of the page imports from later layers.
 fn upward_imports(facts: &Facts) -> Vec<&str> {
     let name = &facts.source.name;
-    // what a message does to the whole page stands in the folder of its subject
-    let extends_state = facts.source.text.contains("\nimpl State {");
-    let module = if extends_state { "state".into() } else { facts.source.module().join("::") };
+    let module = facts.source.module().join("::");
     let own = page_layer_of(&module).unwrap_or_else(|| panic!("{name} isn't in any layer"));
     // `use crate::views;` would hide where its later paths lead
     below(facts, "crate")
@@ -339,7 +348,7 @@ fn views_do_not_know_who_is_in_charge() {
         let Source { name, text } = &facts.source;
         let has_import = facts.paths.iter().any(|path| path.contains("state::guide"));
         let reads_field = text.split(".guide").skip(1).any(|rest| !rest.starts_with(['_', 'd']));
-        assert!(!has_import && !reads_field, "{name} must ask `State::mode`, and not the guide");
+        assert!(!has_import && !reads_field, "{name} must ask `Stage::mode`, and not the guide");
     }
 }
 

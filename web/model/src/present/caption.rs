@@ -2,12 +2,12 @@
 
 use super::headline::change::ChangeKind;
 use crate::state::{
-    State,
     lab::Lab,
     lesson::{
-        figure::{Control, FigureRun},
+        figure::FigureRun,
         session::{LessonSession, Phase},
     },
+    stage::{Stage, figure::Control},
     ui::level::Level,
 };
 use account::{
@@ -104,22 +104,22 @@ pub enum Reply {
 }
 
 impl<'a> Caption<'a> {
-    pub fn new(state: &'a State, control: &Control) -> Caption<'a> {
-        let (Some(session), lab) = (state.guide.session(), &state.lab) else {
+    pub fn new(stage: &'a Stage, control: &Control) -> Caption<'a> {
+        let (Some(session), lab) = (stage.guide.session(), &stage.lab) else {
             return Caption::Empty;
         };
         if session.answers.has_acted {
             return Caption::Headline;
         }
-        if let Some(text) = written(session, lab, control).filter(|_| !state.ui.is_chosen) {
+        if let Some(text) = written(session, lab, control).filter(|_| !stage.ui.is_chosen) {
             return Caption::Written(text);
         }
-        if state.waits_for_reader() && session.phase() == Phase::AtTask && control.stops.is_empty()
+        if stage.waits_for_reader() && session.phase() == Phase::AtTask && control.stops.is_empty()
         {
             return Caption::Stopped;
         }
         let has_story = session.story_cursor.as_ref().is_some_and(|cursor| cursor.done > 0);
-        if has_story && state.ui.level == Level::Member {
+        if has_story && stage.ui.level == Level::Member {
             return Caption::StoryStep;
         }
 
@@ -131,7 +131,7 @@ impl<'a> Caption<'a> {
             Caption::of_step(
                 step,
                 lab.timeline(),
-                crate::present::stage::omitted(state),
+                crate::present::stage::omitted(stage),
                 session.shows(View::Store),
             )
         } else if control.run == Some(FigureRun::Commands) {

@@ -1,6 +1,6 @@
 //! What a lesson's step wants lit in its picture.
 
-use crate::state::State;
+use crate::state::stage::Stage;
 use engine::{
     base::MachineId,
     lab::script::{Clause, clause::Figure},
@@ -19,14 +19,14 @@ pub struct Highlight<'a> {
 
 impl Highlight<'_> {
     /// Returns `None` until the step's picture has come to rest, and in a view that the reader has chosen.
-    pub fn on_stage(state: &State) -> Option<Highlight<'_>> {
-        let is_due = state.guide.lesson()?.is_at_rest(&state.lab) && !state.ui.is_chosen;
-        if is_due { Highlight::of_step(state) } else { None }
+    pub fn on_stage(stage: &Stage) -> Option<Highlight<'_>> {
+        let is_due = stage.guide.lesson()?.is_at_rest(&stage.lab) && !stage.ui.is_chosen;
+        if is_due { Highlight::of_step(stage) } else { None }
     }
 
     /// Returns what the open step lights, wherever its playhead is.
-    pub fn of_step(state: &State) -> Option<Highlight<'_>> {
-        let session = state.guide.session()?;
+    pub fn of_step(stage: &Stage) -> Option<Highlight<'_>> {
+        let session = stage.guide.session()?;
         let proven = session.proven();
         Some(Highlight {
             member: session.viewpoint().member,

@@ -1,6 +1,6 @@
 //! What a client has printed or a member has logged, as evidence below the picture of a lesson's step.
 
-use crate::state::{State, demo::deck::Slide, lab::Lab};
+use crate::state::{demo::deck::Slide, lab::Lab, stage::Stage};
 use account::{
     decisions::command::{ended_commands, ended_requests},
     survey::recent_acts,
@@ -71,9 +71,10 @@ impl Quote {
     }
 
     /// Returns the command that a demo's slide is about.
-    pub fn of_slide(state: &State) -> Option<Quote> {
-        let lab = &state.lab;
-        let wait = state.played_slide().and_then(|slide| Quote::of_wait(lab.timeline(), slide));
+    pub fn of_slide(stage: &Stage) -> Option<Quote> {
+        let lab = &stage.lab;
+        let wait =
+            stage.guide.played_slide().and_then(|slide| Quote::of_wait(lab.timeline(), slide));
         if wait.is_some() || lab.nearby_steps().has_lease_expired() {
             wait
         } else {

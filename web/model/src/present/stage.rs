@@ -2,10 +2,9 @@
 
 use super::compaction::Preview;
 use crate::state::{
-    State,
     lab::Lab,
     lesson::session::{LessonSession, Phase},
-    mode::Narrator,
+    stage::{Stage, mode::Narrator},
     ui::{Room, level::Level, options::Options as UiOptions},
 };
 use account::{Account, Part, cluster::frame::Frame, survey::recent_acts};
@@ -28,8 +27,8 @@ use figures::{
 /// On a slide, a figure's type grows up to this size.
 const MAX_SLIDE_TYPE_SIZE: i32 = 16;
 
-pub fn account<'a>(state: &'a State, frame: &'a Frame) -> Account<'a> {
-    Account { timeline: state.lab.timeline(), frame, playhead: Some(state.lab.playhead()) }
+pub fn account<'a>(stage: &'a Stage, frame: &'a Frame) -> Account<'a> {
+    Account { timeline: stage.lab.timeline(), frame, playhead: Some(stage.lab.playhead()) }
 }
 
 pub fn recording(lab: &Lab) -> Recording<'_> {
@@ -38,15 +37,15 @@ pub fn recording(lab: &Lab) -> Recording<'_> {
 }
 
 /// Returns the lanes as the open lesson draws them, if there's one.
-pub fn lanes(state: &State) -> LanesView<'_> {
-    let clients = state.guide.director().map_or(&[][..], |it| &it.lesson.client_names);
-    let view = LanesView::new(recording(&state.lab), &state.ui.lanes.choice());
-    LanesView { names: ShortNames::default().with_clients(clients), ..view }.without(omitted(state))
+pub fn lanes(stage: &Stage) -> LanesView<'_> {
+    let clients = stage.guide.director().map_or(&[][..], |it| &it.lesson.client_names);
+    let view = LanesView::new(recording(&stage.lab), &stage.ui.lanes.choice());
+    LanesView { names: ShortNames::default().with_clients(clients), ..view }.without(omitted(stage))
 }
 
 /// Returns what the stage draws. A view that the reader has chosen shows everything.
-pub fn figure(state: &State) -> Figure {
-    let State { ui, guide, .. } = state;
+pub fn figure(stage: &Stage) -> Figure {
+    let Stage { ui, guide, .. } = stage;
     let view = match ui.level {
         Level::Rows => View::Rows,
         Level::Terms => View::Terms,
@@ -87,35 +86,35 @@ pub fn figure_of_step(session: &LessonSession, is_result: bool) -> Figure {
 }
 
 /// Returns what the stage leaves out.
-pub fn omitted(state: &State) -> Omitted {
-    let first_term = state.guide.director().and_then(|it| it.lesson.first_colored_term);
-    Omitted::new(&figure(state), first_term)
+pub fn omitted(stage: &Stage) -> Omitted {
+    let first_term = stage.guide.director().and_then(|it| it.lesson.first_colored_term);
+    Omitted::new(&figure(stage), first_term)
 }
 
 /// Returns the member whose inside is shown, with the story that plays there.
-pub fn opened(state: &State) -> Option<Opened<'_>> {
-    if !matches!(state.ui.level, Level::Member | Level::Part(_)) {
+pub fn opened(stage: &Stage) -> Option<Opened<'_>> {
+    if !matches!(stage.ui.level, Level::Member | Level::Part(_)) {
         return None;
     }
-    let member = state.member()?;
-    let story = state
+    let member = stage.member()?;
+    let story = stage
         .mode()
         .story
-        .filter(|it| it.story.member == member && state.ui.level == Level::Member);
+        .filter(|it| it.story.member == member && stage.ui.level == Level::Member);
     Some(Opened { member, story: story.map(|it| (&it.story, it.done)) })
 }
 
 /// Returns true if a story or a lesson shows one moment at a time.
-pub fn is_guided(state: &State, figure: &Figure) -> bool {
-    let mode = state.mode();
+pub fn is_guided(stage: &Stage, figure: &Figure) -> bool {
+    let mode = stage.mode();
     mode.is_staged()
-        || mode.is_figure && state.ui.presenting
+        || mode.is_figure && stage.ui.presenting
         || mode.step.directs_picture && !Omitted::new(figure, None).is_empty()
 }
 
 /// Returns true if the stage is seen from the back of a room, or will be.
-pub fn is_slide(state: &State) -> bool {
-    let mode = state.mode();
+pub fn is_slide(stage: &Stage) -> bool {
+    let mode = stage.mode();
     mode.is_slide || mode.narrator == Narrator::Editor
 }
 
@@ -123,15 +122,15 @@ pub fn is_slide(state: &State) -> bool {
 pub fn options<'a>(
     words: Words,
     theme: Theme,
-    state: &'a State,
+    stage: &'a Stage,
     figure: &Figure,
     room: Room,
 ) -> Options<'a> {
-    let (State { lab, ui, .. }, mode) = (state, state.mode());
+    let (Stage { lab, ui, .. }, mode) = (stage, stage.mode());
     let UiOptions { half, unfolded, .. } = &ui.options;
     let (world, composer) = (lab.timeline().world(), &lab.composer);
     let prompt = room.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y });
-    let (is_guided, is_slide) = (is_guided(state, figure), is_slide(state));
+    let (is_guided, is_slide) = (is_guided(stage, figure), is_slide(stage));
     let last_action = recent_acts(lab.timeline()).next().map(|act| act.moment);
 
     // a class shouldn't see the handles until the teacher points there
@@ -145,15 +144,15 @@ pub fn options<'a>(
             hides_fate: is_guided,
             hides_routine: is_guided,
             names_roles: is_guided,
-            ..section(state, figure.view)
+            ..section(stage, figure.view)
         },
-        choice: choice(state),
+        choice: choice(stage),
         selection: ui.member_menu.map_or(lab.selection, Selection::Member),
         half: *half,
-        opened: opened(state),
+        opened: opened(stage),
         followed: mode.followed(),
         prompt,
-        endpoint: state.endpoint(),
+        endpoint: stage.prompt().endpoint(),
         pending: composer.verb.zip(composer.revision(world)),
         compaction: Preview::new(world, composer).filter(|it| !it.is_too_old()).map(|it| it.at),
         handles: visibility.map(|visibility| HandleOptions {
@@ -176,7 +175,7 @@ pub fn options<'a>(
 }
 
 /// Returns what the visitor has clicked. Until then, a picture is about the request that they're writing.
-fn choice(State { lab, ui, .. }: &State) -> Choice {
+fn choice(Stage { lab, ui, .. }: &Stage) -> Choice {
     let (chosen, composer) = (ui.options.choice.clone(), &lab.composer);
     let key = || chosen.key.clone().or(composer.key.clone());
     match ui.level.part() {
@@ -191,12 +190,12 @@ fn choice(State { lab, ui, .. }: &State) -> Choice {
 }
 
 /// Returns what the open lesson or story needs of its picture.
-fn section(state: &State, view: View) -> Section<'_> {
-    let has_story = opened(state).is_some_and(|it| it.story.is_some());
-    let start = state.mode().section_start;
-    let Some(session) = state.guide.director() else {
+fn section(stage: &Stage, view: View) -> Section<'_> {
+    let has_story = opened(stage).is_some_and(|it| it.story.is_some());
+    let start = stage.mode().section_start;
+    let Some(session) = stage.guide.director() else {
         // an example directs no picture, but its programs have its names
-        let file = state.mode().file.filter(|_| state.ui.level == Level::Programs);
+        let file = stage.mode().file.filter(|_| stage.ui.level == Level::Programs);
         return Section {
             start,
             client_names: file.map_or(&[], |it| &it.client_names),
@@ -212,7 +211,7 @@ fn section(state: &State, view: View) -> Section<'_> {
     let start = if view == View::Store {
         Some(began)
     } else if Diagram::of_view(view).is_some() {
-        let run = session.span(&state.lab).filter(|it| it.start().0 < it.end().0);
+        let run = session.span(&stage.lab).filter(|it| it.start().0 < it.end().0);
         Some(run.map_or(began, |it| it.start().0))
     } else {
         start
@@ -229,7 +228,7 @@ fn section(state: &State, view: View) -> Section<'_> {
         hides_steps: is_scripted && (has_story || !is_playing) && !session.is_narrating(),
         keeps_answer: true,
         prefers_lights: !session.needs_prompt(),
-        is_at_rest: session.is_at_rest(&state.lab),
+        is_at_rest: session.is_at_rest(&stage.lab),
         proven: session.proven(),
         has_versions: choices.any(|choice| matches!(choice.clause, Clause::Version { .. })),
         client_names: &session.lesson.client_names,

@@ -5,31 +5,20 @@ use super::{
     guide::{Guide, Interrupted, StorySession},
     learn::library::Course,
     lesson::session::LessonSession,
-    msg::{LessonMsg, Msg, StoryMsg},
-    storage::device::{Device, Entry, NotStored, Shelf},
+    msg::{ExportMsg, LessonMsg, Msg, StoryMsg},
+    stage::Stage,
+    storage::{
+        device::{Device, Entry, NotStored, Shelf},
+        work::{self, Work},
+    },
     story::{cursor::StoryCursor, stories::can_copy},
-    ui::notice::{ExportError, Noticed},
+    ui::{learn::LearnPage, notice::Noticed},
 };
-use engine::base::Text;
+use engine::{base::Text, lab::lesson::course::LECTURE};
 use std::{ops::Range, rc::Rc};
 
 /// No step takes more presses of a remote, even with a story in it.
 const MAX_PRESSES: usize = 100;
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ExportMsg {
-    /// Save the picture on the stage.
-    Svg,
-    Png,
-    GifOfStep,
-    GifOfAll,
-    /// Print a page for each step.
-    Print,
-    Cancel,
-    /// This many percent are done.
-    Progress(u8),
-    Finished(Result<(), ExportError>),
-}
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExportScope {
@@ -38,6 +27,67 @@ pub enum ExportScope {
 }
 
 impl State {
+    /// Returns a state of its own, at the last picture of a step. Its question is still open.
+    pub fn at_end_of_step(session: LessonSession) -> State {
+        let mut state = State::off_screen();
+        state.navigator().open_step(session, None);
+        state.stage.lab.clock.viewing = state.stage.viewing();
+        state.stage.player().skip_excerpt();
+        state.navigator().keep_up();
+        if let Guide::Lesson { session, .. } = &mut state.stage.guide {
+            session.walk_to_end(&mut state.stage.lab);
+        }
+        state
+    }
+
+    /// Returns a state of its own with a lesson, as a link opens it for a new reader.
+    pub fn at_start_of_article(course: Rc<Course>, name: &str, language: &'static str) -> State {
+        let entry = Entry { fragment: format!("lesson={name}"), visit: None };
+        let mut state = State::new(Rc::new(NoDevice), entry, language);
+        state.reader().begin_with_lessons(course);
+        state.advance(0.0, || false);
+        state
+    }
+
+    fn off_screen() -> State {
+        let mut state = State::new(Rc::new(NoDevice), Entry::default(), "en");
+        // otherwise it would go on to open its empty address
+        state.stage.cancel_navigation();
+        state
+    }
+
+    /// Returns a state of its own with a figure, just as it would open here.
+    pub fn still(&self, figure: usize) -> Option<State> {
+        let session = self.stage.guide.session()?.nth_figure(figure)?;
+        let name = work::name(&session);
+        let stored = self
+            .storage
+            .visit
+            .work
+            .get(&name)
+            .cloned()
+            .or_else(|| Work::load(&*self.storage.device, &name));
+
+        let mut still = State::off_screen();
+        still.storage.visit.work.extend(stored.map(|work| (name, work)));
+        still.library.progress = self.library.progress.clone();
+        still.stage.ui.width = self.stage.ui.width;
+        still.navigator().open_step(session, self.stage.article.left.get(&figure).cloned());
+        still.navigator().keep_up();
+        still.stage.lab.clock.viewing = still.stage.viewing();
+        Some(still)
+    }
+
+    /// Returns the lesson that the browser prints. *For teachers* prints the notes for the lecture.
+    pub fn printed_lesson(&self) -> Option<LessonSession> {
+        if self.stage.ui.learn == Some(LearnPage::Teachers) {
+            return self.library.open(self.library.named(LECTURE)?.clone(), 0);
+        }
+        self.stage.lesson_session().cloned()
+    }
+}
+
+impl Stage {
     /// A detour has dropped the story's later steps, and a live or very long run can't be copied.
     fn exported_story(&self) -> Option<&StorySession> {
         self.guide.story_session().filter(|it| it.detour.is_none() && can_copy(&self.lab))
@@ -47,7 +97,7 @@ impl State {
         self.exported_story().is_some() || self.guide.exported_step().is_some()
     }
 
-    pub(super) fn change_export(&mut self, msg: ExportMsg) {
+    pub(crate) fn update_export(&mut self, msg: ExportMsg) {
         match msg {
             ExportMsg::Svg | ExportMsg::Png => {}
             ExportMsg::GifOfStep | ExportMsg::GifOfAll | ExportMsg::Print => {
@@ -64,48 +114,6 @@ impl State {
                 self.ui.warn(Noticed::NotExported(error));
             }
         }
-    }
-
-    /// Returns a state of its own, at the last picture of a step. Its question is still open.
-    pub fn at_end_of_step(session: LessonSession) -> State {
-        let mut state = State::off_screen();
-        state.open_step(session, None);
-        state.lab.clock.viewing = state.viewing();
-        state.skip_excerpt();
-        if let Guide::Lesson { session, .. } = &mut state.guide {
-            session.walk_to_end(&mut state.lab);
-        }
-        state
-    }
-
-    /// Returns a state of its own with a lesson, as a link opens it for a new reader.
-    pub fn at_start_of_article(course: Rc<Course>, name: &str, language: &'static str) -> State {
-        let entry = Entry { fragment: format!("lesson={name}"), visit: None };
-        let mut state = State::new(Rc::new(NoDevice), entry, language);
-        state.begin_with_lessons(course);
-        state.advance(0.0, || false);
-        state
-    }
-
-    pub(super) fn off_screen() -> State {
-        let mut state = State::new(Rc::new(NoDevice), Entry::default(), "en");
-        // otherwise it would go on to open its empty address
-        state.stop_arrival();
-        state
-    }
-
-    pub(super) fn skip_excerpt(&mut self) {
-        if let Some(clip) = self.guide.clip() {
-            clip.skip(&mut self.lab);
-        }
-        match self.lab.clock.excerpt_end() {
-            Some(end) => self.lab.seek(end),
-            None => self.lab.pause(),
-        }
-        if let Guide::Lesson { session, .. } = &mut self.guide {
-            session.finish_tour(&mut self.lab);
-        }
-        self.keep_up();
     }
 }
 
@@ -124,13 +132,13 @@ impl Slideshow {
     /// Copies the visitor's open story or lesson. A story waits at the step before the first one, which it moves on from.
     pub fn new(visitor: &State, scope: ExportScope) -> Option<Slideshow> {
         let mut state = State::off_screen();
-        state.ui.presenting = true;
+        state.stage.ui.presenting = true;
         let steps_of = |open: usize, count: usize| match scope {
             ExportScope::OpenStep => open..open + 1,
             ExportScope::AllSteps => 0..count,
         };
-        let Some(StorySession { plot, cursor: open, .. }) = visitor.exported_story() else {
-            let lesson = visitor.guide.exported_step()?;
+        let Some(StorySession { plot, cursor: open, .. }) = visitor.stage.exported_story() else {
+            let lesson = visitor.stage.guide.exported_step()?;
             let open = lesson.figure_index();
             let steps = if lesson.is_example() && lesson.lesson.apart {
                 // The file's other steps are other examples.
@@ -148,16 +156,15 @@ impl Slideshow {
         };
 
         let steps = steps_of(open.done.saturating_sub(1), open.story.steps.len());
-        state.lab = state.lab.beside(visitor.lab.timeline().clone());
-        let mut cursor = StoryCursor::new(open.story.clone(), &state.lab);
-        cursor.go(steps.start.saturating_sub(1), &mut state.lab);
-        state.ui.lead_to(cursor.viewpoint());
-        let playhead = state.lab.clock.playhead(state.lab.timeline());
-        state.guide = Guide::Story(Box::new(StorySession {
+        state.stage.lab = state.stage.lab.beside(visitor.stage.lab.timeline().clone());
+        let mut cursor = StoryCursor::new(open.story.clone(), &state.stage.lab);
+        cursor.go(steps.start.saturating_sub(1), &mut state.stage.lab);
+        state.stage.ui.lead_to(cursor.viewpoint());
+        let playhead = state.stage.lab.clock.playhead(state.stage.lab.timeline());
+        state.stage.guide = Guide::Story(Box::new(StorySession {
             plot: *plot,
             cursor,
             stand_in: None,
-            due_ms: None,
             detour: None,
             back: Interrupted { guide: Guide::Visitor, lab: None, playhead, viewpoint: None },
         }));
@@ -166,7 +173,7 @@ impl Slideshow {
 
     /// Returns the title of the lesson or the demo. A story has none.
     pub fn title(&self) -> Option<&str> {
-        self.state.guide.session().map(|session| &*session.lesson.title)
+        self.state.stage.guide.session().map(|session| &*session.lesson.title)
     }
 
     pub fn is_story(&self) -> bool {
@@ -177,10 +184,10 @@ impl Slideshow {
     pub fn open_next_step(&mut self) -> bool {
         let Some(step) = self.steps.next() else { return false };
         if let Some(figure) = self.lesson.as_ref().and_then(|lesson| lesson.nth_figure(step)) {
-            self.state.open_step(figure, None);
+            self.state.navigator().open_step(figure, None);
             self.presses_left = MAX_PRESSES;
         } else {
-            self.state.change_story(StoryMsg::Go(step));
+            self.state.navigator().update_story(StoryMsg::Go(step));
         }
         self.advance(0.0);
         true
@@ -190,7 +197,7 @@ impl Slideshow {
     pub fn continue_step(&mut self) -> bool {
         let Some(msg) = self.state.remote(true) else { return false };
         let has_more = |it: &LessonSession| it.can_walk(true) || it.position_beside(true).is_some();
-        let stays = self.state.guide.session().is_some_and(has_more)
+        let stays = self.state.stage.guide.session().is_some_and(has_more)
             || matches!(
                 msg,
                 Msg::Lesson(LessonMsg::Cause | LessonMsg::See | LessonMsg::Solve)
@@ -208,8 +215,10 @@ impl Slideshow {
 
     pub fn advance(&mut self, ms: f64) {
         // the last step of a lesson would play forever
-        if self.state.is_playing() && self.state.lab.clock.excerpt_end().is_none() {
-            self.state.lab.pause();
+        if self.state.stage.lab.clock.playback.playing
+            && self.state.stage.lab.clock.excerpt_end().is_none()
+        {
+            self.state.stage.lab.pause();
         }
         self.now_ms += ms;
         self.state.advance(self.now_ms, || false);
@@ -222,13 +231,14 @@ impl Slideshow {
 
         // unlike a jump, playing leaves the marks of what has just happened in the picture
         for _ in 0..MAX_STRIDES {
-            if self.state.is_playing() {
+            if self.state.stage.is_playing() {
                 self.advance(STRIDE_MS);
             } else if !self.continue_step() {
                 return;
             }
         }
-        self.state.skip_excerpt();
+        self.state.stage.player().skip_excerpt();
+        self.state.navigator().keep_up();
     }
 }
 

@@ -2,21 +2,21 @@
 //!
 //! A `Guide` is the visitor, a lesson file, a story, or the rehearsal of an upgrade. Every guide
 //! but the visitor has a run of its own. Meanwhile the visitor's run waits inside the guide, where
-//! no command reaches it. `state/handover.rs` swaps the two.
+//! no command reaches it. The `Navigator` swaps the two.
 //!
-//! Views never ask the guide. They read `PageMode` in `state/mode.rs`, which says what's shown and
+//! Views never ask the guide. They read `PageMode` in `state/stage/mode.rs`, which says what's shown and
 //! what's allowed.
 //!
 //! - Lessons, challenges, demos and most examples are lesson files.
 //! - Outside a task, a gesture begins a **detour**: you play with the step's cluster until you
-//!   return. On a slide, that's a "what if" (`state/lesson/detour.rs`).
+//!   return. On a slide, that's a "what if" (`state/stage/slide.rs`).
 //! - A lesson's step stores the reader's work. An example's doesn't: its run joins the visitor's
-//!   earlier runs, as a story's does (`state/storage/examples.rs`).
+//!   earlier runs, as a story's does (`state/persistence/examples.rs`).
 //! - A narrated example has its own sentences in place of the headlines, and is drawn as a lesson's
 //!   figure (`state/lesson/narrated.rs`).
 
 use super::{
-    demo::deck::Deck,
+    demo::deck::{Deck, Slide},
     lab::{Lab, clock::playback::Playhead},
     lesson::{clip::Clip, session::LessonSession},
     story::{
@@ -32,7 +32,7 @@ use engine::lab::insight::rehearsal::Setup;
 pub enum Guide {
     #[default]
     Visitor,
-    /// A story interrupts any other guide, and holds the clock.
+    /// A story interrupts any other guide.
     Story(Box<StorySession>),
     /// A step of a lesson's file, which may also be a challenge, a demo or an example.
     Lesson {
@@ -58,8 +58,6 @@ pub struct StorySession {
     pub cursor: StoryCursor,
     /// `None` if everything in the story has happened in the visitor's own run.
     pub stand_in: Option<StandIn>,
-    /// While the story plays by itself: when its next step is due, in real milliseconds.
-    pub due_ms: Option<f64>,
     /// While the visitor plays with the story's cluster: how many steps had happened.
     pub detour: Option<usize>,
     pub back: Interrupted,
@@ -178,10 +176,14 @@ impl Guide {
         self.session()?.open_clip()
     }
 
-    /// Lets the open story play by itself. Returns false if there's none, or if it's at its end.
-    pub(crate) fn resume_story(&mut self) -> bool {
-        let Guide::Story(session) = self else { return false };
-        session.due_ms = (session.cursor.has_more() && session.detour.is_none()).then_some(0.0);
-        session.due_ms.is_some()
+    /// Returns the commands of the open file. Their passwords are no secret.
+    pub fn public_commands(&self) -> Vec<&str> {
+        self.session().map(LessonSession::commands).unwrap_or_default()
+    }
+
+    /// Returns the open slide, until a “what if” takes its place.
+    pub fn played_slide(&self) -> Option<&Slide> {
+        self.session()?.open_clip()?;
+        self.deck()?.slides.get(self.open_slide()?)
     }
 }

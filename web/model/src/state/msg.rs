@@ -1,7 +1,7 @@
-//! Everything that can happen to the page. Views send messages, and [`State::update`](super::State::update) turns them into changes.
+//! Everything that can happen to the page. Views send messages, and `State::update` routes each to its owner.
 
 use super::{
-    export::ExportMsg,
+    article::Quote,
     files::FilesMsg,
     lab::{
         clock::{playback::PauseWhen, wait::Wait},
@@ -10,10 +10,15 @@ use super::{
         terminal::scrollback::{Block, Found, TerminalId},
     },
     learn::LearnMsg,
-    lesson::article::Quote,
     storage::device::Entry,
     story::stories::StoryId,
-    ui::{Dialog, Room, Theme, lanes::LanesMsg, level::Level, notice::Notice, options::Options},
+    ui::{
+        Dialog, Room, Theme,
+        lanes::LanesMsg,
+        level::Level,
+        notice::{ExportError, Notice},
+        options::Options,
+    },
 };
 use account::Part;
 use engine::{
@@ -208,11 +213,6 @@ pub enum GestureMsg {
     Send(Composer),
     /// Explain a thing, or close the explanation.
     Point(Option<Pointed>),
-    /// Open the story of the write with this ID.
-    Story {
-        write: Option<u64>,
-        otherwise: StoryId,
-    },
     Skip(Wait),
     /// Lets this much time pass in a few seconds.
     Hurry(Time),
@@ -228,10 +228,7 @@ pub enum GestureMsg {
         setup: String,
         line: String,
     },
-
     Undo,
-    /// End the detour.
-    Return,
 }
 
 /// What to do with the lines that a panel shows for this member.
@@ -302,6 +299,8 @@ pub enum LessonMsg {
     /// Go to the next step. After the last one, the lesson is over.
     On,
     Back,
+    /// End the detour, in a lesson or in a story.
+    Return,
     /// Start the open step again.
     Again,
     /// Play the step's own commands, or skip to their end.
@@ -347,6 +346,11 @@ pub enum ArticleMsg {
 pub enum StoryMsg {
     /// Make a story happen, and play it.
     Begin(StoryId),
+    /// Open the story of the write with this ID, or else an example.
+    About {
+        write: Option<u64>,
+        otherwise: StoryId,
+    },
     /// Go to a step, counted from 0.
     Go(usize),
     Next,
@@ -354,4 +358,20 @@ pub enum StoryMsg {
     /// Open or close the reason for the step.
     Why,
     Close,
+}
+
+/// Saving pictures, and printing them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ExportMsg {
+    /// Save the picture on the stage.
+    Svg,
+    Png,
+    GifOfStep,
+    GifOfAll,
+    /// Print a page for each step.
+    Print,
+    Cancel,
+    /// This many percent are done.
+    Progress(u8),
+    Finished(Result<(), ExportError>),
 }

@@ -82,15 +82,15 @@ fn neither_a_shown_solution_nor_a_friends_link_is_your_win() {
 #[test]
 fn a_shown_solution_plays_from_the_tasks_start_and_can_be_skipped() {
     let mut tab = Tab::open(SECOND);
-    let start = tab.state.lab.timeline().now();
+    let start = tab.state.stage.lab.timeline().now();
     tab.lesson(LessonMsg::Solve);
-    assert!(tab.state.is_playing());
-    assert_eq!(tab.state.lab.timeline().now(), start);
-    assert_eq!(tab.session().ticks(&tab.state.lab), [false; 3]);
+    assert!(tab.state.stage.is_playing());
+    assert_eq!(tab.state.stage.lab.timeline().now(), start);
+    assert_eq!(tab.session().ticks(&tab.state.stage.lab), [false; 3]);
 
     tab.lesson(LessonMsg::Replay);
-    assert!(!tab.state.is_playing() && tab.session().is_at_rest(&tab.state.lab));
-    assert_eq!(tab.session().ticks(&tab.state.lab), [true; 3]);
+    assert!(!tab.state.stage.is_playing() && tab.session().is_at_rest(&tab.state.stage.lab));
+    assert_eq!(tab.session().ticks(&tab.state.stage.lab), [true; 3]);
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_task_offers_the_writes_that_its_conditions_ask_for() {
 #[test]
 fn going_back_to_before_the_fault_is_a_detour_and_wins_nothing() {
     let mut tab = Tab::open(SECOND);
-    let start = tab.state.lab.timeline().acts().to_vec();
+    let start = tab.state.stage.lab.timeline().acts().to_vec();
     let last_crash = start[start.len() - 2].moment;
     tab.script(&format!("seek {}", last_crash - 1));
     tab.script("run 10ms; get pet; run 5s; put size 7");

@@ -22,7 +22,7 @@ fn with_thesis() -> Tab {
 
 /// Describes the actions up to the playhead.
 fn actions(tab: &Tab) -> Vec<String> {
-    let acts = recent_acts(tab.state.lab.timeline());
+    let acts = recent_acts(tab.state.stage.lab.timeline());
     acts.map(|act| format!("{} {}", act.moment, print::action(&act.action))).collect()
 }
 
@@ -60,7 +60,7 @@ fn one_undo_takes_back_all_commands_of_a_shortcut() {
 
 #[test]
 fn one_click_restarts_all_members_that_are_down_and_one_undo_takes_it_back() {
-    let running = |tab: &Tab| servers(tab.state.lab.timeline().world()).count();
+    let running = |tab: &Tab| servers(tab.state.stage.lab.timeline().world()).count();
     let mut tab = Tab::led();
     tab.script("crash all");
 
@@ -78,6 +78,6 @@ fn the_solution_during_a_detour_offers_the_work_from_before_it() {
     tab.send(Msg::NewCluster(3));
     tab.lesson(LessonMsg::Solve);
 
-    tab.send(Msg::BringBack(tab.state.offered_run()));
+    tab.send(Msg::BringBack(tab.offered()));
     assert_eq!((actions(&tab), tab.address().as_str()), (before, TASK));
 }

@@ -22,7 +22,7 @@ fn a_frame_with_an_old_name_takes_and_reports_the_old_numbers() {
         let mut tab = frame(name);
         for number in 1..=count {
             tab.lesson(LessonMsg::Posted(number - 1));
-            let step = tab.state.guide.session().expect("a lesson").step();
+            let step = tab.state.stage.guide.session().expect("a lesson").step();
             assert_eq!(step.old_addresses, [format!("{name}.{number}")]);
             assert_eq!(tab.state.reported_step(), Some((name.into(), number, count)));
         }
@@ -38,7 +38,7 @@ fn a_frame_with_an_old_name_takes_and_reports_the_old_numbers() {
 fn a_slide_that_the_old_lecture_did_not_have_counts_as_the_one_before_it() {
     let mut tab = frame("lecture");
     tab.lesson(LessonMsg::Go(10));
-    assert!(tab.state.guide.session().is_some_and(|it| it.step().old_addresses.is_empty()));
+    assert!(tab.state.stage.guide.session().is_some_and(|it| it.step().old_addresses.is_empty()));
     assert_eq!(tab.state.reported_step(), Some(("lecture".into(), 10, 31)));
 }
 
@@ -47,7 +47,7 @@ fn a_frame_with_todays_name_has_todays_numbers() {
     let mut tab = frame("lecture.21");
     tab.visit(&format!("lesson={LECTURE}&embed"));
     tab.lesson(LessonMsg::Posted(20));
-    assert_eq!(tab.state.guide.session().map(|it| it.step), Some(20));
+    assert_eq!(tab.state.stage.guide.session().map(|it| it.step), Some(20));
     assert_eq!(tab.state.reported_step(), Some((LECTURE.into(), 21, lesson(LECTURE).steps.len())));
 }
 
@@ -67,6 +67,6 @@ fn messages_that_come_before_the_lessons_take_effect_once_those_are_there() {
             state.advance(0.0, || false);
         }
         assert_eq!(state.reported_step().map(|(_, step, _)| step), Some(expected), "{name}");
-        assert_eq!(state.lab.timeline().cursor(), 5, "{name}");
+        assert_eq!(state.stage.lab.timeline().cursor(), 5, "{name}");
     }
 }

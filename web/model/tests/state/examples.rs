@@ -5,8 +5,9 @@ use crate::support::tab::{Tab, Window};
 use engine::lab::script::parse;
 use model::state::{
     address::link::share_text,
-    learn::{LearnMsg, example::NextUp},
+    learn::LearnMsg,
     msg::{GestureMsg, LessonMsg, Msg},
+    stage::example::NextUp,
     storage::device::{Device, NotStored, Shelf},
     ui::{level::Level, notice::Noticed},
 };
@@ -34,12 +35,12 @@ fn taken_over(address: &str, is_storage_full: bool) -> Tab {
 }
 
 fn shows_command(tab: &Tab) -> bool {
-    share_text(tab.state.lab.timeline()).expect("a text").contains(COMMAND)
+    share_text(tab.state.stage.lab.timeline()).expect("a text").contains(COMMAND)
 }
 
 /// Returns the number of kept runs that have the command.
 fn copies(tab: &Tab) -> usize {
-    let texts = tab.state.runs.all.iter().filter_map(|kept| kept.text());
+    let texts = tab.state.storage.runs.all.iter().filter_map(|kept| kept.text());
     texts.filter(|text| text.contains(COMMAND)).count()
 }
 
@@ -51,7 +52,7 @@ fn play_through(tab: &mut Tab) -> String {
         if !matches!(tab.state.example().expect("an example").next, NextUp::Step(_)) {
             return tab.address();
         }
-        assert!(tab.state.is_playing(), "#{} has stopped", tab.address());
+        assert!(tab.state.stage.is_playing(), "#{} has stopped", tab.address());
         tab.wait(1000.0);
     }
     panic!("#{} doesn't end", tab.address());
@@ -59,9 +60,9 @@ fn play_through(tab: &mut Tab) -> String {
 
 #[track_caller]
 fn bring_back_only_run(tab: &mut Tab) {
-    let [run] = &tab.state.earlier_runs()[..] else { panic!("{:?}", tab.earlier()) };
+    let [run] = &tab.earlier_runs()[..] else { panic!("{:?}", tab.earlier()) };
     tab.send(Msg::BringBack(Some(run.id)));
-    assert!(shows_command(tab) && tab.state.mode().is_free_play(), "#{}", tab.address());
+    assert!(shows_command(tab) && tab.state.stage.mode().is_free_play(), "#{}", tab.address());
 }
 
 fn watch_again(tab: &Tab) -> Msg {
@@ -74,7 +75,7 @@ fn a_new_visit_plays_the_example_from_its_step_and_offers_your_run() {
     for address in EXAMPLES {
         let mut later = taken_over(address, false).beside(address);
         assert_eq!(later.address(), address);
-        assert_eq!(later.state.offered_run(), Some(later.state.earlier_runs()[0].id));
+        assert_eq!(later.offered(), Some(later.earlier_runs()[0].id));
 
         assert_eq!(play_through(&mut later), play_through(&mut Tab::open(address)));
         bring_back_only_run(&mut later);
@@ -108,15 +109,15 @@ fn every_way_out_keeps_your_run_and_back_opens_the_example_untouched() {
         for (way_out, is_full) in ways_out.iter().flat_map(|it| [(it, false), (it, true)]) {
             let mut tab = taken_over(address, is_full);
             tab.send(way_out(&tab));
-            assert_eq!(tab.state.offered_run(), None, "{address}: it hasn't replaced your run");
+            assert_eq!(tab.offered(), None, "{address}: it hasn't replaced your run");
 
             tab.back();
             assert_eq!(tab.address(), address);
-            assert!(!shows_command(&tab) && tab.state.is_playing(), "{address}");
+            assert!(!shows_command(&tab) && tab.state.stage.is_playing(), "{address}");
 
             tab.reload();
-            assert!(!shows_command(&tab) && tab.state.is_playing(), "{address}");
-            assert_eq!(tab.state.is_fleeting(), is_full, "{address}");
+            assert!(!shows_command(&tab) && tab.state.stage.is_playing(), "{address}");
+            assert_eq!(tab.is_fleeting(), is_full, "{address}");
             bring_back_only_run(&mut tab);
         }
     }
@@ -134,11 +135,11 @@ fn a_reload_returns_to_your_run_and_going_on_makes_no_copy() {
             assert_eq!(tab.screen(), before);
             assert!(tab.terminal().iter().any(|line| line.contains(COMMAND)), "{address}");
             assert_eq!(tab.notice(), is_full.then_some(Noticed::NotKept), "{address}");
-            assert_eq!((tab.state.offered_run(), tab.earlier()), (None, vec![]), "{address}");
+            assert_eq!((tab.offered(), tab.earlier()), (None, vec![]), "{address}");
             tab.type_line("isolate n2");
         }
 
-        let actions = tab.state.lab.timeline().acts_in_all();
+        let actions = tab.state.stage.lab.timeline().acts_in_all();
         tab.window.profile.refusal.set(None);
         tab.send(Msg::Remember);
         assert_eq!(tab.beside("").earlier(), [actions], "{address}");
@@ -190,7 +191,7 @@ fn a_paused_example_stays_paused_through_a_reload_and_an_address_plays_again() {
         let mut tab = Tab::open(address);
         tab.send(Msg::Pause);
         tab.reload();
-        assert!(!tab.state.is_playing(), "{address}");
+        assert!(!tab.state.stage.is_playing(), "{address}");
 
         tab.visit("lesson=06-reading.1");
         tab.visit(address);
@@ -203,7 +204,7 @@ fn a_frame_without_storage_does_not_hold_up_its_page_for_an_example() {
     let mut tab = Tab::open("lesson=partition.3&embed");
     tab.window.profile.refusal.set(Some(NotStored::Forbidden));
     tab.script(COMMAND);
-    assert!(shows_command(&tab) && !tab.state.is_fleeting());
+    assert!(shows_command(&tab) && !tab.is_fleeting());
 }
 
 /// Returns a window whose browser has what the released page stored during one of its visits.
@@ -243,7 +244,7 @@ fn released_work_stays_where_it_is_while_the_storage_is_full() {
     let mut tab = Tab::open_in(window, "lesson=two-minutes.1");
     assert_eq!(play_through(&mut tab), "lesson=two-minutes.6&figure=2");
     tab.lesson(LessonMsg::Forget);
-    assert!(has_stored_work(&tab) && !tab.state.is_fleeting());
+    assert!(has_stored_work(&tab) && !tab.is_fleeting());
     bring_back_only_run(&mut tab.beside(""));
 
     tab.window.profile.refusal.set(None);

@@ -76,7 +76,7 @@ fn any_client_any_format_and_any_honest_way_solves_a_task() {
 
 #[test]
 fn figure_8_says_that_dog_is_lost_once_another_entry_is_committed() {
-    let setback = |tab: &Tab| tab.session().setback(&tab.state.lab);
+    let setback = |tab: &Tab| tab.session().setback(&tab.state.stage.lab);
     let mut tab = Tab::open("lesson=challenges.12");
 
     // a follower that has dropped dog could still get it back from n3 or n4
@@ -97,8 +97,11 @@ fn figure_8_says_that_dog_is_lost_once_another_entry_is_committed() {
 fn any_part_that_is_out_of_reach_says_so_until_that_is_undone() {
     let mut tab = Tab::open("lesson=challenges.4");
     tab.type_line("crash n2");
-    assert_eq!(tab.session().setback(&tab.state.lab), Some(Setback { part: 2, lost_write: None }));
+    assert_eq!(
+        tab.session().setback(&tab.state.stage.lab),
+        Some(Setback { part: 2, lost_write: None })
+    );
 
     tab.send(Msg::Gesture(GestureMsg::Undo));
-    assert_eq!(tab.session().setback(&tab.state.lab), None);
+    assert_eq!(tab.session().setback(&tab.state.stage.lab), None);
 }

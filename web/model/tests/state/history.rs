@@ -48,7 +48,7 @@ fn back_and_forward_return_to_every_place_even_after_a_reload() {
         tab.forward();
         assert_eq!(tab.screen(), *screen);
     }
-    assert_eq!((tab.notice(), tab.state.runs.offered, tab.earlier()), (None, None, vec![]));
+    assert_eq!((tab.notice(), tab.state.storage.runs.offered, tab.earlier()), (None, None, vec![]));
 }
 
 #[test]
@@ -140,14 +140,14 @@ fn the_links_of_earlier_releases_open_their_view_and_survive_a_reload() {
                 assert_eq!(tab.screen(), screen);
             }
             let Some(view) = run.get("view") else { continue };
-            let timeline = tab.state.lab.timeline();
-            let step = tab.state.guide.story_cursor().map(|it| it.done.to_string());
+            let timeline = tab.state.stage.lab.timeline();
+            let step = tab.state.stage.guide.story_cursor().map(|it| it.done.to_string());
             assert_eq!(view["step"].as_str(), step.as_deref(), "{run}");
             assert_eq!(view["branches"], timeline.branches().len(), "{run}");
             match view["member"].as_str() {
-                Some("Side by side") => assert_eq!(tab.state.ui.level, Level::Rows),
+                Some("Side by side") => assert_eq!(tab.state.stage.ui.level, Level::Rows),
                 Some(member) => {
-                    assert_eq!(tab.state.member().expect("a member").to_string(), member)
+                    assert_eq!(tab.state.stage.member().expect("a member").to_string(), member)
                 }
                 None => {}
             }

@@ -5,7 +5,7 @@ use engine::lab::script::share::open;
 use model::state::{
     lab::terminal::scrollback::FIRST,
     lesson::session::Phase,
-    msg::{GestureMsg, LessonMsg, Msg},
+    msg::{LessonMsg, Msg},
     storage::device::{Device, NotStored, Shelf},
 };
 
@@ -20,7 +20,7 @@ fn at_work(address: &str) -> Tab {
 }
 
 fn shows_homework(tab: &Tab) -> bool {
-    open::write(tab.state.lab.timeline()).expect("a text").contains(HOMEWORK)
+    open::write(tab.state.stage.lab.timeline()).expect("a text").contains(HOMEWORK)
 }
 
 /// Returns each way to replace a run in a lesson, with a step at which it works.
@@ -43,7 +43,7 @@ fn replaced_homework_is_among_the_earlier_runs_of_the_next_visit() {
 
         let mut later = tab.beside("");
         assert_eq!(later.earlier().len(), 1, "{replacement:?}");
-        later.send(Msg::BringBack(Some(later.state.earlier_runs()[0].id)));
+        later.send(Msg::BringBack(Some(later.earlier_runs()[0].id)));
         assert!(shows_homework(&later), "{replacement:?}");
         assert_eq!(later.address(), address.trim_end_matches("&hall"));
     }
@@ -54,12 +54,13 @@ fn replaced_homework_is_offered_and_comes_back_at_its_step() {
     for (address, replacement) in replacements() {
         let mut tab = at_work(address);
         tab.send(replacement.clone());
-        tab.send(Msg::BringBack(tab.state.offered_run()));
+        tab.send(Msg::BringBack(tab.offered()));
 
         assert_eq!(tab.address(), address);
         assert!(shows_homework(&tab) && shows_homework(&tab.beside(address)), "{replacement:?}");
         assert!(
             tab.state
+                .stage
                 .guide
                 .session()
                 .is_some_and(|it| it.phase() != Phase::Solved && !it.is_off_task())
@@ -68,11 +69,15 @@ fn replaced_homework_is_offered_and_comes_back_at_its_step() {
 }
 
 fn is_done(tab: &Tab) -> bool {
-    tab.state.guide.session().is_some_and(|it| it.phase() == Phase::Solved && !it.answers.is_solved)
+    tab.state
+        .stage
+        .guide
+        .session()
+        .is_some_and(|it| it.phase() == Phase::Solved && !it.answers.is_solved)
 }
 
 fn bring_back_newest(tab: &mut Tab) {
-    tab.send(Msg::BringBack(Some(tab.state.earlier_runs()[0].id)));
+    tab.send(Msg::BringBack(Some(tab.earlier_runs()[0].id)));
 }
 
 #[test]
@@ -81,11 +86,11 @@ fn the_offer_of_replaced_homework_outlasts_a_reload_until_it_is_declined() {
         let mut tab = at_work(address);
         tab.send(replacement.clone());
         tab.reload();
-        assert!(tab.state.offered_run().is_some(), "{replacement:?}");
+        assert!(tab.offered().is_some(), "{replacement:?}");
 
         tab.send(Msg::BringBack(None));
         tab.reload();
-        assert_eq!((tab.state.offered_run(), tab.earlier().len()), (None, 1), "{replacement:?}");
+        assert_eq!((tab.offered(), tab.earlier().len()), (None, 1), "{replacement:?}");
 
         bring_back_newest(&mut tab);
         assert!(shows_homework(&tab) && tab.address() == address, "{replacement:?}");
@@ -100,14 +105,14 @@ fn a_solved_task_that_another_tab_replaces_is_offered_in_both_and_can_be_handed_
     first.script(&format!("isolate n3; {HOMEWORK} --endpoints=n3; run 6s; heal; run 2s"));
     assert!(is_done(&first));
     second.script("get pet");
-    assert!(second.state.offered_run().is_some());
+    assert!(second.offered().is_some());
 
     first.lesson(LessonMsg::On);
     first.lesson(LessonMsg::Back);
-    first.send(Msg::BringBack(first.state.offered_run()));
+    first.send(Msg::BringBack(first.offered()));
     assert!(is_done(&first) && is_done(&first.beside(TASK)));
     assert!(is_done(&Tab::open(&first.share())));
-    assert_eq!(first.beside("").earlier(), [second.state.lab.timeline().acts_in_all()]);
+    assert_eq!(first.beside("").earlier(), [second.state.stage.lab.timeline().acts_in_all()]);
 }
 
 #[test]
@@ -115,10 +120,10 @@ fn kept_homework_is_named_after_its_step_before_the_lessons_are_loaded() {
     let mut tab = at_work(TASK);
     tab.script("run 6s; heal; run 2s");
     tab.lesson(LessonMsg::Again);
-    assert_eq!(tab.state.offered_run(), None, "the reader has asked for a fresh start");
+    assert_eq!(tab.offered(), None, "the reader has asked for a fresh start");
 
     let later = tab.beside("");
-    let step = later.state.earlier_runs()[0].step.clone().expect("it has a step");
+    let step = later.earlier_runs()[0].step.clone().expect("it has a step");
     assert!(later.state.library.course.is_none());
     assert_eq!(step.lesson_title, lesson("07-taken-back").title);
     assert_eq!((step.number, step.is_solved), (4, true));
@@ -147,7 +152,7 @@ fn homework_whose_step_is_another_one_by_now_opens_outside_the_lesson() {
 
     let mut later = tab.beside("");
     bring_back_newest(&mut later);
-    assert!(shows_homework(&later) && later.state.guide.session().is_none());
+    assert!(shows_homework(&later) && later.state.stage.guide.session().is_none());
 }
 
 #[test]
@@ -164,13 +169,13 @@ fn homework_stays_among_the_earlier_runs_if_its_step_cannot_store_it() {
 fn a_new_cluster_in_a_task_is_a_detour() {
     let mut tab = at_work(TASK);
     tab.type_line("cluster 3; crash n1");
-    assert!(tab.state.guide.detour().is_some());
+    assert!(tab.state.stage.guide.detour().is_some());
     assert!(shows_homework(&tab.beside(TASK)));
     assert!(tab.beside("").earlier().contains(&1), "the new cluster is kept too");
 
-    tab.send(Msg::Gesture(GestureMsg::Return));
-    assert!(shows_homework(&tab) && tab.state.guide.detour().is_none());
-    assert_eq!(tab.state.offered_run(), None);
+    tab.send(Msg::Lesson(LessonMsg::Return));
+    assert!(shows_homework(&tab) && tab.state.stage.guide.detour().is_none());
+    assert_eq!(tab.offered(), None);
 }
 
 #[test]
@@ -198,6 +203,6 @@ fn work_on_a_slide_of_the_released_lecture_joins_the_earlier_runs() {
     device.set(Shelf::Lasting, "etcdscope-work-lecture.25", &work).expect("there's room");
 
     let mut later = tab.beside("lesson=lecture.25");
-    later.send(Msg::BringBack(Some(later.state.earlier_runs()[0].id)));
+    later.send(Msg::BringBack(Some(later.earlier_runs()[0].id)));
     assert!(shows_homework(&later));
 }

@@ -147,7 +147,7 @@ fn stored_work_on_any_released_task_opens_with_its_ticks() {
         let tab = task.open_stored(&answer);
 
         let parts = tab.session().step().goal.as_ref().expect("a task").marks.len();
-        assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts(), "{}", task.address());
+        assert_eq!(tab.state.stage.lab.timeline().acts(), answer.run.acts(), "{}", task.address());
         assert_eq!(tab.session().answers.reached, vec![true; parts], "{}", task.address());
     }
     assert_eq!(all.len(), 136);
@@ -191,7 +191,7 @@ fn a_false_win_loses_its_ticks_but_not_its_work_or_its_mark() {
     let answer = task.answer("put size 1; run 300ms; crash n2; crash n3");
 
     let mut tab = task.open_stored(&answer);
-    assert_eq!(tab.state.lab.timeline().acts(), answer.run.acts());
+    assert_eq!(tab.state.stage.lab.timeline().acts(), answer.run.acts());
     assert_eq!(tab.session().answers.reached, [true, false]);
     assert_eq!(tab.state.library.progress.solved[&task.address()], Some(3));
     assert_ne!(Tab::open(&task.link(&answer)).session().phase(), Phase::Solved);

@@ -10,9 +10,9 @@ use engine::lab::{
 };
 use model::state::{
     lab::{clock::playback::LISTED_SPEEDS, terminal::scrollback::FIRST},
-    learn::{LearnMsg, example::NextUp, topics::Example},
-    mode::Narrator,
+    learn::{LearnMsg, topics::Example},
     msg::{LessonMsg, Msg},
+    stage::{example::NextUp, mode::Narrator},
     story::stories::StoryId,
     ui::{
         learn::{LearnPage, TopicId},
@@ -40,7 +40,7 @@ fn watch(tab: &mut Tab) -> u32 {
         if !matches!(next(tab), NextUp::Step(_)) {
             return seconds;
         }
-        assert!(tab.state.is_playing(), "#{} has stopped", tab.address());
+        assert!(tab.state.stage.is_playing(), "#{} has stopped", tab.address());
         tab.wait(1000.0);
     }
     panic!("#{} doesn't end", tab.address());
@@ -79,19 +79,25 @@ fn each_example_plays_to_its_end_and_then_your_command_goes_to_its_cluster() {
     for example in listed() {
         let mut tab = Tab::led();
         tab.script("put mine 1");
-        let own = tab.state.lab.timeline().digest();
+        let own = tab.state.stage.lab.timeline().digest();
         open(&mut tab, &example);
-        assert!(tab.state.is_playing() && tab.state.mode().card.is_quoting, "{example:?}");
+        assert!(
+            tab.state.stage.is_playing() && tab.state.stage.mode().card.is_quoting,
+            "{example:?}"
+        );
         watch(&mut tab);
-        assert!(tab.state.suggestion(None).is_some(), "{example:?}");
+        assert!(tab.state.stage.prompt().suggestion(None).is_some(), "{example:?}");
 
-        let actions = tab.state.lab.timeline().acts().len();
+        let actions = tab.state.stage.lab.timeline().acts().len();
         tab.type_line("isolate n3");
-        let mode = tab.state.mode();
+        let mode = tab.state.stage.mode();
         assert!(mode.narrator == Narrator::Example && !mode.is_on_detour, "{example:?}");
-        assert!(tab.state.is_playing() && mode.invites_play(), "{example:?}");
-        assert!((2..=actions + 1).contains(&tab.state.lab.timeline().acts().len()), "{example:?}");
-        assert_eq!(tab.state.own_run().timeline().digest(), own, "{example:?}");
+        assert!(tab.state.stage.is_playing() && mode.invites_play(), "{example:?}");
+        assert!(
+            (2..=actions + 1).contains(&tab.state.stage.lab.timeline().acts().len()),
+            "{example:?}"
+        );
+        assert_eq!(tab.state.stage.own_run().timeline().digest(), own, "{example:?}");
     }
 }
 
@@ -167,19 +173,19 @@ fn closing_returns_to_where_you_came_from() {
                 tab.send(Msg::Learn(LearnMsg::Play));
             }
             open(&mut tab, &example);
-            assert_eq!(tab.state.ui.learn, None);
+            assert_eq!(tab.state.stage.ui.learn, None);
             tab.type_line("crash n2");
 
             tab.send(tab.state.example().unwrap().close);
-            assert!(tab.state.mode().is_free_play() && !tab.state.lab.has_actions());
-            assert_eq!(tab.state.ui.learn, page, "{example:?}");
+            assert!(tab.state.stage.mode().is_free_play() && !tab.state.stage.lab.has_actions());
+            assert_eq!(tab.state.stage.ui.learn, page, "{example:?}");
         }
     }
 
     let mut tab = Tab::open("learn=reads");
     tab.lesson(LessonMsg::Visit("06-reading".into(), 0));
     tab.lesson(LessonMsg::Leave);
-    assert_eq!(tab.state.ui.learn, Some(READS));
+    assert_eq!(tab.state.stage.ui.learn, Some(READS));
 }
 
 #[test]
@@ -202,7 +208,7 @@ fn every_address_of_a_story_a_situation_a_tour_stop_or_a_tool_still_opens_it() {
     for story_id in StoryId::ALL {
         let tab = Tab::open(&format!("story={}.n2.2", story_id.name()));
         assert_eq!(tab.state.example().and_then(|it| it.example), Some(Example::Story(story_id)));
-        assert_eq!(tab.state.mode().story.map(|it| it.done), Some(2), "{story_id:?}");
+        assert_eq!(tab.state.stage.mode().story.map(|it| it.done), Some(2), "{story_id:?}");
     }
 
     for (old, name, steps) in [
@@ -222,9 +228,12 @@ fn every_address_of_a_story_a_situation_a_tour_stop_or_a_tool_still_opens_it() {
     }
 
     for tool in Tool::ALL {
-        assert_eq!(Tab::open(&format!("tool={}", tool.name())).state.ui.level, Level::Tool(*tool));
+        assert_eq!(
+            Tab::open(&format!("tool={}", tool.name())).state.stage.ui.level,
+            Level::Tool(*tool)
+        );
     }
-    assert_eq!(Tab::open("lessons").state.ui.learn, Some(LearnPage::Topics));
+    assert_eq!(Tab::open("lessons").state.stage.ui.learn, Some(LearnPage::Topics));
 }
 
 #[test]
@@ -234,7 +243,7 @@ fn a_stored_speed_comes_back_although_the_menu_no_longer_lists_it() {
     tab.script("put a 1");
     tab.send(Msg::Speed(0));
     tab.reload();
-    assert_eq!(tab.state.lab.clock.playback.speed, 0);
+    assert_eq!(tab.state.stage.lab.clock.playback.speed, 0);
 }
 
 #[test]
@@ -242,8 +251,8 @@ fn a_script_during_a_story_acts_on_your_own_run() {
     let mut tab = Tab::led();
     open(&mut tab, &Example::Story(StoryId::Put));
     tab.script("put scripted 1");
-    assert!(tab.state.mode().is_free_play());
-    assert_eq!(tab.state.lab.timeline().acts().len(), 1);
+    assert!(tab.state.stage.mode().is_free_play());
+    assert_eq!(tab.state.stage.lab.timeline().acts().len(), 1);
 }
 
 #[test]
@@ -252,8 +261,9 @@ fn no_example_calls_a_write_lost_that_was_committed() {
         let mut tab = Tab::open("learn");
         open(&mut tab, example);
         watch(&mut tab);
-        let Some(shown) = tab.state.mode().story else { continue };
-        let now = Story::at(tab.state.lab.timeline(), shown.story.id).expect("it's in the run");
+        let Some(shown) = tab.state.stage.mode().story else { continue };
+        let now =
+            Story::at(tab.state.stage.lab.timeline(), shown.story.id).expect("it's in the run");
         assert_eq!(shown.story.fate, now.fate, "{example:?}");
     }
 }
@@ -263,10 +273,10 @@ fn an_address_reopens_a_story_that_you_have_taken_over() {
     let mut tab = Tab::open("story=put.n2.4");
     tab.send(Msg::Show(Level::Tool(Tool::Journal)));
     tab.send(Msg::Type(FIRST, "put size 7".into()));
-    assert!(tab.state.mode().story.is_none());
+    assert!(tab.state.stage.mode().story.is_none());
 
     tab.visit("story=put.n2.1");
-    assert_eq!(tab.state.mode().story.map(|it| it.done), Some(1));
+    assert_eq!(tab.state.stage.mode().story.map(|it| it.done), Some(1));
 }
 
 #[test]

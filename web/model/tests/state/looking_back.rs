@@ -12,12 +12,13 @@ use model::state::{
 const ANSWERED_MS: f64 = 60_000.0;
 
 fn cursor(tab: &Tab) -> MomentId {
-    tab.state.lab.timeline().cursor()
+    tab.state.stage.lab.timeline().cursor()
 }
 
 /// Returns the lines of the first terminal that count on this branch, without the page's remarks.
 fn printed(tab: &Tab) -> Vec<String> {
-    let lines = tab.state.lab.terminals.scrollback.lines().iter().filter(|line| !line.dropped);
+    let lines =
+        tab.state.stage.lab.terminals.scrollback.lines().iter().filter(|line| !line.dropped);
     let texts = lines.map(|line| line.text.to_string());
     texts.filter(|text| !text.is_empty() && !text.starts_with('#')).collect()
 }
@@ -48,11 +49,11 @@ fn a_line_prints_the_same_wherever_you_have_looked_meanwhile() {
             tab.reload();
         }
         assert_eq!(printed(&tab), ["put a 1"]);
-        assert_eq!(tab.state.lab.timeline().acts_in_all(), 1, "nothing runs in the past");
+        assert_eq!(tab.state.stage.lab.timeline().acts_in_all(), 1, "nothing runs in the past");
 
         play(&mut tab);
         assert_eq!(printed(&tab), ["put a 1", "OK", "put b 2", "OK", "get a", "a\n1"]);
-        assert_eq!(tab.state.lab.timeline().branches().len(), 1);
+        assert_eq!(tab.state.stage.lab.timeline().branches().len(), 1);
     }
 }
 
@@ -78,7 +79,7 @@ fn a_watch_goes_on_printing_after_a_look_at_the_time_before_it() {
     tab.send(Msg::Seek(now));
     tab.script("put pet owl; run 1s");
     assert_eq!(printed(&tab)[1], "PUT\npet\ncat\nPUT\npet\nowl");
-    assert_eq!(tab.state.lab.owed().len(), 1, "you can still end it");
+    assert_eq!(tab.state.stage.lab.owed().len(), 1, "you can still end it");
 }
 
 #[test]
@@ -105,14 +106,14 @@ fn a_watch_prints_again_when_you_return_to_its_branch() {
 #[test]
 fn after_a_reload_time_still_holds_for_your_choice() {
     let mut tab = Tab::led();
-    let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+    let leader = tab.state.stage.lab.timeline().world().leader().expect("a leader");
     tab.send(Msg::Run(parse(&format!("isolate {leader}")).expect("valid").expect("a command")));
     tab.wait(ANSWERED_MS);
     tab.reload();
-    assert_eq!(tab.state.lab.clock.held_leader(tab.state.lab.timeline()), Some(leader));
+    assert_eq!(tab.state.stage.lab.clock.held_leader(tab.state.stage.lab.timeline()), Some(leader));
 
     tab.type_line("put a 1");
-    assert!(tab.state.is_playing());
+    assert!(tab.state.stage.is_playing());
 }
 
 #[test]
@@ -124,11 +125,13 @@ fn a_reload_keeps_the_request_that_you_were_putting_together() {
 
     for (composer, flag) in [(lease, "--lease="), (old_read, "--rev=2 --endpoints=n2")] {
         tab.send(Msg::Gesture(GestureMsg::ChooseVerb(composer)));
-        let prompt = |tab: &Tab| (tab.state.suggestion(None), tab.state.ui.draft.is_composed());
-        let before = (prompt(&tab), tab.state.ui.shows_options);
+        let prompt = |tab: &Tab| {
+            (tab.state.stage.prompt().suggestion(None), tab.state.stage.ui.draft.is_composed())
+        };
+        let before = (prompt(&tab), tab.state.stage.ui.shows_options);
         tab.reload();
 
-        assert_eq!((prompt(&tab), tab.state.ui.shows_options), before);
+        assert_eq!((prompt(&tab), tab.state.stage.ui.shows_options), before);
         assert!(prompt(&tab).0.is_some_and(|line| line.contains(flag)));
     }
 }

@@ -20,13 +20,13 @@ use model::{
 const ADD: &str = "member add n4 --peer-urls=http://127.0.0.1:23804";
 
 fn choose(tab: &mut Tab, entry: ClusterAction) {
-    let frame = frame(tab.state.lab.timeline());
+    let frame = frame(tab.state.stage.lab.timeline());
     let mut all = additions(&frame).into_iter().chain(faults(&frame));
     tab.send(all.find(|it| it.label == Label::Cluster(entry)).expect("it's in the menu").msg);
 }
 
 fn awaited(tab: &Tab) -> Option<MachineId> {
-    tab.state.lab.timeline().world().awaited().map(|(machine, _)| machine)
+    tab.state.stage.lab.timeline().world().awaited().map(|(machine, _)| machine)
 }
 
 /// Returns what the header, the suggestions and the members' menus offer.
@@ -51,7 +51,7 @@ fn a_fresh_cluster_ages_and_accepts_a_member_and_then_a_running_follower_crashes
         assert_eq!(awaited(&tab), Some(MachineId(6)), "{:#?}", tab.terminal());
 
         choose(&mut tab, ClusterAction::CrashFollower);
-        let world = tab.state.lab.timeline().world();
+        let world = tab.state.stage.lab.timeline().world();
         assert_eq!(world.machines().filter(|it| !it.is_up()).count(), 1);
     }
 }
@@ -59,14 +59,14 @@ fn a_fresh_cluster_ages_and_accepts_a_member_and_then_a_running_follower_crashes
 #[test]
 fn only_a_young_cluster_ages_and_only_for_a_click() {
     let mut tab = Tab::led();
-    let began = tab.state.lab.timeline().now();
+    let began = tab.state.stage.lab.timeline().now();
     tab.type_line(ADD);
-    assert_eq!(tab.state.lab.timeline().now(), began);
+    assert_eq!(tab.state.stage.lab.timeline().now(), began);
 
     tab.script("run 6s");
-    let began = tab.state.lab.timeline().now();
+    let began = tab.state.stage.lab.timeline().now();
     choose(&mut tab, ClusterAction::AddLearner);
-    assert_eq!(tab.state.lab.timeline().now(), began);
+    assert_eq!(tab.state.stage.lab.timeline().now(), began);
 }
 
 #[test]
@@ -116,13 +116,16 @@ fn every_entry_works_whatever_state_the_members_are_in() {
             "cluster {members} --seed=7 --version=3.7; run until leader; run 300ms"
         ));
         for line in lines.split("; ") {
-            tab.script(&engine::lab::script::with_ids(tab.state.lab.timeline().world(), line));
+            tab.script(&engine::lab::script::with_ids(
+                tab.state.stage.lab.timeline().world(),
+                line,
+            ));
         }
 
-        let commands = offered(&tab.state.lab);
+        let commands = offered(&tab.state.stage.lab);
         assert_eq!(commands.len(), count, "{lines}: {commands:?}");
         for command in commands {
-            let mut lab = Lab::paused(tab.state.lab.timeline().clone());
+            let mut lab = Lab::paused(tab.state.stage.lab.timeline().clone());
             lab.click(command.clone());
             lab.pass_to_answers();
             let has_failed = lab.terminals.scrollback.lines().iter().any(|line| {
@@ -135,21 +138,21 @@ fn every_entry_works_whatever_state_the_members_are_in() {
 
 /// Takes the suggestion that repairs something.
 fn repair(tab: &mut Tab, entry: ClusterAction) {
-    let mut all = alternatives(&frame(tab.state.lab.timeline())).into_iter();
+    let mut all = alternatives(&frame(tab.state.stage.lab.timeline())).into_iter();
     tab.send(all.find(|it| it.label == Label::Cluster(entry)).expect("it's suggested").msg);
 }
 
 fn title(tab: &Tab) -> String {
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0)).title
 }
 
 fn running(tab: &Tab) -> usize {
-    tab.state.lab.timeline().world().machines().filter(|it| it.is_up()).count()
+    tab.state.stage.lab.timeline().world().machines().filter(|it| it.is_up()).count()
 }
 
 fn slow_links(tab: &Tab) -> Vec<String> {
-    let links = frame(tab.state.lab.timeline()).links.into_iter();
+    let links = frame(tab.state.stage.lab.timeline()).links.into_iter();
     links.filter(|it| it.is_slow).map(|it| format!("{} {}", it.a, it.b)).collect()
 }
 
@@ -174,7 +177,8 @@ fn one_entry_cuts_the_power_and_a_suggestion_brings_it_back_with_the_key() {
 #[test]
 fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
     let mut tab = Tab::led();
-    let leader = |tab: &Tab| frame(tab.state.lab.timeline()).leader().map(|it| (it.id, it.term));
+    let leader =
+        |tab: &Tab| frame(tab.state.stage.lab.timeline()).leader().map(|it| (it.id, it.term));
     let before = leader(&tab);
     choose(&mut tab, ClusterAction::SlowLink);
     assert_eq!(title(&tab), EN.change.title(ChangeKind::LinkSlow, "n1", "n3"));
@@ -187,7 +191,7 @@ fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
     assert_eq!(slow_links(&tab), [""; 0]);
 
     choose(&mut tab, ClusterAction::SlowLink);
-    let own = toggle_slowness(&frame(tab.state.lab.timeline()), MachineId(3), MachineId(1));
+    let own = toggle_slowness(&frame(tab.state.stage.lab.timeline()), MachineId(3), MachineId(1));
     tab.send(Msg::Run(own.expect("the link's own button")));
     assert_eq!(slow_links(&tab), [""; 0]);
 
@@ -200,11 +204,12 @@ fn a_slow_link_keeps_the_leader_is_shared_and_has_three_ways_back() {
 fn one_link_is_made_lossy_from_its_menu_and_stays_so_in_a_link() {
     let mut tab = Tab::led();
     let lossy = |tab: &Tab| -> Vec<String> {
-        let links = frame(tab.state.lab.timeline()).links;
+        let links = frame(tab.state.stage.lab.timeline()).links;
         links.iter().filter(|it| it.is_lossy).map(|it| format!("{} {}", it.a, it.b)).collect()
     };
     let press = |tab: &mut Tab| {
-        let own = toggle_link_loss(&frame(tab.state.lab.timeline()), MachineId(1), MachineId(3));
+        let own =
+            toggle_link_loss(&frame(tab.state.stage.lab.timeline()), MachineId(1), MachineId(3));
         tab.send(Msg::Run(own.expect("the link's own button")));
     };
     press(&mut tab);
@@ -224,7 +229,7 @@ fn one_link_is_made_lossy_from_its_menu_and_stays_so_in_a_link() {
 fn loss_marks_all_links_until_it_is_stopped() {
     let mut tab = Tab::led();
     let lossy = |tab: &Tab| {
-        frame(tab.state.lab.timeline()).links.iter().filter(|link| link.is_lossy).count()
+        frame(tab.state.stage.lab.timeline()).links.iter().filter(|link| link.is_lossy).count()
     };
     choose(&mut tab, ClusterAction::StartLoss);
     assert_eq!(lossy(&tab), 3);

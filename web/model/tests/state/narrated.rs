@@ -13,7 +13,7 @@ fn sentence(tab: &Tab) -> Option<Step> {
 }
 
 fn position(tab: &Tab) -> u32 {
-    tab.state.lab.timeline().cursor()
+    tab.state.stage.lab.timeline().cursor()
 }
 
 /// Plays to the end by the clock. Returns each sentence with the milliseconds for which it has stayed.
@@ -21,12 +21,12 @@ fn watch(tab: &mut Tab) -> Vec<(Step, f64)> {
     let mut shown: Vec<(Step, f64)> = Vec::new();
     for _ in 0..2000 {
         let step = sentence(tab).expect("no other headline shows");
-        assert!(!tab.state.mode().card.is_shown, "#{}", tab.address());
+        assert!(!tab.state.stage.mode().card.is_shown, "#{}", tab.address());
         match shown.last_mut() {
             Some((last, stayed_ms)) if *last == step => *stayed_ms += TICK_MS,
             _ => shown.push((step, TICK_MS)),
         }
-        if !tab.state.is_playing() {
+        if !tab.state.stage.is_playing() {
             return shown;
         }
         tab.wait(TICK_MS);
@@ -96,9 +96,9 @@ fn the_write_at_the_cut_off_leader_stays_there_and_is_dropped_without_an_ok() {
 #[test]
 fn a_command_of_your_own_brings_back_the_headlines_and_the_whole_picture() {
     let mut tab = Tab::open("lesson=two-minutes.2");
-    assert!(model::present::stage::omitted(&tab.state).terms);
+    assert!(model::present::stage::omitted(&tab.state.stage).terms);
 
     tab.type_line("crash n1");
-    assert!(sentence(&tab).is_none() && tab.state.mode().card.is_shown);
-    assert!(model::present::stage::omitted(&tab.state).is_empty());
+    assert!(sentence(&tab).is_none() && tab.state.stage.mode().card.is_shown);
+    assert!(model::present::stage::omitted(&tab.state.stage).is_empty());
 }

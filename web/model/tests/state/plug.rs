@@ -6,13 +6,13 @@ use model::state::msg::{GestureMsg, Msg};
 
 impl Tab {
     fn plug_into(&mut self, member: Option<u64>) {
-        let composer = self.state.lab.composer.at_member(member.map(MachineId));
+        let composer = self.state.stage.lab.composer.at_member(member.map(MachineId));
         self.send(Msg::Gesture(GestureMsg::Adjust(composer)));
     }
 
     /// Returns the endpoints of each request, as a link to the run has them.
     fn endpoints(&self) -> String {
-        let timeline = self.state.lab.timeline();
+        let timeline = self.state.stage.lab.timeline();
         let linked = open::read(&open::write(timeline).expect("a text")).expect("it opens");
         assert_eq!(linked.digest(), timeline.digest());
 

@@ -18,7 +18,7 @@ fn a_run_that_a_corrected_program_changes_says_so_and_opens_at_its_end() {
         matches!(notice, Some(Noticed::Drifted { has_corrected_program: true, .. })),
         "{notice:?}"
     );
-    assert!(tab.state.lab.timeline().now() > Time::from_ms(24_500));
+    assert!(tab.state.stage.lab.timeline().now() > Time::from_ms(24_500));
     let notice = Tab::open(&tab.share()).notice();
     assert!(matches!(notice, Some(Noticed::Loaded(_))), "a new link is exact: {notice:?}");
 }

@@ -9,13 +9,15 @@ use model::state::{
 
 impl Tab {
     fn click_verb(&mut self, verb: Verb) {
-        self.send(Msg::Gesture(GestureMsg::ChooseVerb(self.state.lab.composer.with_verb(verb))));
+        self.send(Msg::Gesture(GestureMsg::ChooseVerb(
+            self.state.stage.lab.composer.with_verb(verb),
+        )));
     }
 
     /// Returns the newest command of the terminal.
     fn click_run(&mut self) -> String {
         self.send(Msg::Submit { advised: None });
-        self.state.lab.terminals.scrollback.commands().last().expect("a command").to_string()
+        self.state.stage.lab.terminals.scrollback.commands().last().expect("a command").to_string()
     }
 }
 
@@ -32,13 +34,14 @@ fn run_sends_the_verb_that_was_clicked_last() {
     tab.click_verb(Verb::Delete);
     tab.click_verb(Verb::Get);
     assert_eq!(tab.click_run(), "get a");
-    assert_eq!(tab.state.ui.draft.text(), "");
+    assert_eq!(tab.state.stage.ui.draft.text(), "");
 }
 
 #[test]
 fn a_composed_command_follows_the_composer_until_it_is_edited() {
     let plug = |tab: &mut Tab, member| {
-        let composer = tab.state.lab.composer.at_member(Some(engine::base::MachineId(member)));
+        let composer =
+            tab.state.stage.lab.composer.at_member(Some(engine::base::MachineId(member)));
         tab.send(Msg::Gesture(GestureMsg::Adjust(composer)));
     };
     let mut tab = with_a_key();
@@ -63,10 +66,10 @@ fn a_typed_text_survives_a_reload() {
 #[test]
 fn pasted_empty_lines_run_no_suggestion() {
     let mut tab = with_a_key();
-    let before = tab.state.lab.timeline().acts_in_all();
+    let before = tab.state.stage.lab.timeline().acts_in_all();
     tab.send(Msg::Draft("␊␊".into()));
     tab.click_run();
-    assert_eq!(tab.state.lab.timeline().acts_in_all(), before);
+    assert_eq!(tab.state.stage.lab.timeline().acts_in_all(), before);
 }
 
 #[test]
@@ -86,7 +89,7 @@ fn a_transaction_takes_empty_lines_but_no_suggestion_and_no_clicked_command() {
 #[test]
 fn a_failed_transaction_is_tried_again_with_the_value_that_a_task_asks_for() {
     let mut tab = Tab::open("lesson=31-kubectl-apply.3");
-    let mut request = tab.state.lab.composer.with_verb(Verb::Txn);
+    let mut request = tab.state.stage.lab.composer.with_verb(Verb::Txn);
     request.key = Some("/registry/pods/default/web".into());
     request.value = Some("node-a".into());
     tab.send(Msg::Gesture(GestureMsg::Compose(request)));
@@ -100,15 +103,15 @@ fn a_failed_transaction_is_tried_again_with_the_value_that_a_task_asks_for() {
 #[test]
 fn the_options_of_a_verb_are_open_from_its_choice_until_run_or_escape() {
     let mut tab = with_a_key();
-    assert!(!tab.state.ui.shows_options);
+    assert!(!tab.state.stage.ui.shows_options);
     tab.click_verb(Verb::Get);
-    assert!(tab.state.ui.shows_options);
+    assert!(tab.state.stage.ui.shows_options);
     tab.click_run();
-    assert!(!tab.state.ui.shows_options);
+    assert!(!tab.state.stage.ui.shows_options);
 
     tab.click_verb(Verb::Delete);
     tab.send(Msg::Escape);
-    assert!(!tab.state.ui.shows_options);
+    assert!(!tab.state.stage.ui.shows_options);
     assert_eq!(tab.click_run(), "del a");
 }
 
@@ -118,15 +121,15 @@ fn the_ways_to_begin_leave_after_two_actions_and_undo_does_not_bring_them_back()
     for is_offered in [true, false] {
         tab.click_run();
         tab.wait(30_000.0);
-        assert_eq!(tab.state.offers_ways_to_begin(), is_offered);
+        assert_eq!(tab.state.stage.offers_ways_to_begin(), is_offered);
     }
     tab.send(Msg::Gesture(GestureMsg::Undo));
-    assert!(!tab.state.offers_ways_to_begin());
+    assert!(!tab.state.stage.offers_ways_to_begin());
 }
 
 #[test]
 fn a_typed_cluster_keeps_the_open_release_and_a_script_gets_3_5_16() {
-    let release = |tab: &Tab| tab.state.lab.timeline().scenario().release.version;
+    let release = |tab: &Tab| tab.state.stage.lab.timeline().scenario().release.version;
     let mut tab = Tab::open("");
     for (line, expected) in [
         ("cluster 3", "3.7.4"),

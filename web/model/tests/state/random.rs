@@ -91,8 +91,8 @@ impl Visitor {
 
         // an example offers any earlier run, which then becomes the visitor's own
         if let Msg::BringBack(Some(id)) = msg
-            && self.tab.state.guide.is_example()
-            && let Some(text) = self.tab.state.runs.get(id).and_then(|kept| kept.text())
+            && self.tab.state.stage.guide.is_example()
+            && let Some(text) = self.tab.state.storage.runs.get(id).and_then(|kept| kept.text())
         {
             let actions = text.lines().filter(|line| line.starts_with('@'));
             let lines = actions.filter_map(|line| line.splitn(3, ' ').nth(2));
@@ -113,9 +113,9 @@ impl Visitor {
     fn reachable_actions(&mut self) -> BTreeSet<String> {
         let Tab { state, window, .. } = &mut self.tab;
         let write = |lab: &Lab| open::write(lab.timeline()).expect("a text");
-        let mut texts = vec![write(&state.lab)];
-        texts.extend(state.guide.waiting_labs().into_iter().map(|lab| write(lab)));
-        texts.extend(state.runs.all.iter().filter_map(|run| Some(run.text()?.to_string())));
+        let mut texts = vec![write(&state.stage.lab)];
+        texts.extend(state.stage.guide.waiting_labs().into_iter().map(|lab| write(lab)));
+        texts.extend(state.storage.runs.all.iter().filter_map(|run| Some(run.text()?.to_string())));
         for name in window.names(Shelf::Lasting) {
             texts.extend(Work::load(&**window, &name).and_then(|work| work.bookmark.text()));
         }
@@ -143,7 +143,7 @@ impl Visitor {
     fn entrance(&mut self) -> Msg {
         let lesson = lesson(self.one(&LESSONS));
         let step = self.rng.below(lesson.steps.len().min(6) as u64) as usize;
-        let newest = self.tab.state.lab.timeline().acts().last().map_or(0, |act| act.moment);
+        let newest = self.tab.state.stage.lab.timeline().acts().last().map_or(0, |act| act.moment);
         match self.rng.below(12) {
             0..=2 => Msg::Lesson(LessonMsg::Open(lesson, step)),
             3 => Msg::Lesson(LessonMsg::File("exam.md".into(), EXAM.into())),
@@ -183,10 +183,11 @@ impl Visitor {
         {
             return msg;
         }
-        match &self.tab.state.guide {
+        match &self.tab.state.stage.guide {
             Guide::Lesson { .. } => {
-                let back = Msg::BringBack(self.tab.state.offered_run());
-                let other = self.one(&[back, Msg::Gesture(GestureMsg::Return), Msg::NewCluster(3)]);
+                let back =
+                    Msg::BringBack(self.tab.state.storage.offered_run(&self.tab.state.stage));
+                let other = self.one(&[back, Msg::Lesson(LessonMsg::Return), Msg::NewCluster(3)]);
                 if self.rng.chance(200) { other } else { lesson }
             }
             Guide::Story(_) => story,
@@ -221,7 +222,8 @@ impl Visitor {
     }
 
     fn timing(&mut self) -> Msg {
-        let moment = self.rng.below(u64::from(self.tab.state.lab.timeline().head()) + 1) as u32;
+        let moment =
+            self.rng.below(u64::from(self.tab.state.stage.lab.timeline().head()) + 1) as u32;
         let speed = self.rng.below(SPEEDS.len() as u64) as usize;
         self.one(&[
             Msg::Toggle,
@@ -256,13 +258,13 @@ impl Visitor {
                 "cluster 3",
             ])
             .to_string();
-        if matches!(self.tab.state.guide.below_story(), Guide::Visitor) {
+        if matches!(self.tab.state.stage.guide.below_story(), Guide::Visitor) {
             self.asked.push(line.clone());
             if line == "crash all" {
                 self.asked.extend(MachineId::first(5).map(|id| format!("crash {id}")));
             }
         }
-        let is_in_lesson = self.tab.state.guide.session().is_some();
+        let is_in_lesson = self.tab.state.stage.guide.session().is_some();
         match script::parse(&line) {
             Ok(Some(command)) if self.rng.chance(300) => Msg::Run(command),
             Ok(Some(command)) if is_in_lesson && self.rng.chance(300) => {
@@ -274,18 +276,22 @@ impl Visitor {
 
     fn check_that_a_playing_clock_advances(&mut self) {
         let position = |tab: &Tab| {
-            let timeline = tab.state.lab.timeline();
-            (timeline.now(), timeline.cursor(), tab.state.guide.story_cursor().map(|it| it.done))
+            let timeline = tab.state.stage.lab.timeline();
+            (
+                timeline.now(),
+                timeline.cursor(),
+                tab.state.stage.guide.story_cursor().map(|it| it.done),
+            )
         };
         let before = position(&self.tab);
         // an example rests on each step until it has been read, and everything waits behind Learn
         let tenths = if self.tab.state.example().is_some() { 200 } else { 21 };
-        if self.tab.state.ui.learn.is_some() {
+        if self.tab.state.stage.ui.learn.is_some() {
             return;
         }
         for _ in 0..tenths {
-            let says_playing =
-                self.tab.state.is_playing() || self.tab.state.lab.clock.playback.playing;
+            let says_playing = self.tab.state.stage.is_playing()
+                || self.tab.state.stage.lab.clock.playback.playing;
             if !says_playing || position(&self.tab) != before {
                 return;
             }
@@ -295,7 +301,7 @@ impl Visitor {
     }
 
     fn check_that_every_action_was_asked_for(&self) {
-        let timeline = self.tab.state.own_run().timeline();
+        let timeline = self.tab.state.stage.own_run().timeline();
         let mut asked = self.asked.clone();
         for act in (0..timeline.branches().len()).flat_map(|branch| timeline.own_acts(branch)) {
             let line = print::action(&act.action);
@@ -314,14 +320,14 @@ impl Visitor {
         // a running clock would move on while we compare
         self.tab.send(Msg::Pause);
         let screen = self.tab.screen();
-        let own = self.tab.state.own_run().timeline().digest();
+        let own = self.tab.state.stage.own_run().timeline().digest();
         self.tab.reload();
         assert_eq!(self.tab.screen(), screen, "after a reload of #{}", self.tab.address());
-        assert_eq!(self.tab.state.own_run().timeline().digest(), own);
+        assert_eq!(self.tab.state.stage.own_run().timeline().digest(), own);
         // the address alone is enough, unless the place needs the visitor's run or their own lesson
-        let place = self.tab.state.place();
+        let place = self.tab.state.stage.place();
         if place.story.is_none() && !self.tab.address().contains("own") {
-            let elsewhere = Tab::open(&self.tab.address()).state.place();
+            let elsewhere = Tab::open(&self.tab.address()).state.stage.place();
             assert_eq!(elsewhere.activity, place.activity);
             assert_eq!(elsewhere.viewpoint.map(|it| it.level), place.viewpoint.map(|it| it.level));
         }
@@ -333,10 +339,10 @@ impl Visitor {
         }
         let state = &self.tab.state;
         assert!(
-            matches!(state.guide, Guide::Visitor)
-                && state.ui.level == Level::Cluster
-                && state.ui.dialog.is_none()
-                && state.ui.learn.is_none()
+            matches!(state.stage.guide, Guide::Visitor)
+                && state.stage.ui.level == Level::Cluster
+                && state.stage.ui.dialog.is_none()
+                && state.stage.ui.learn.is_none()
         );
     }
 }
@@ -362,10 +368,10 @@ fn visit(seed: u64) -> &'static str {
         visitor.check_that_every_action_was_asked_for();
         visitor.check_that_every_action_can_be_reached();
     }
-    let guide = match visitor.tab.state.guide {
+    let guide = match visitor.tab.state.stage.guide {
         Guide::Visitor => "visitor",
         Guide::Story(_) => "story",
-        Guide::Lesson { .. } if visitor.tab.state.guide.is_example() => "example",
+        Guide::Lesson { .. } if visitor.tab.state.stage.guide.is_example() => "example",
         Guide::Lesson { .. } => "lesson",
         Guide::Rehearsal { .. } => "rehearsal",
     };

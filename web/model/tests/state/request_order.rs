@@ -53,23 +53,23 @@ fn start() -> Tab {
 }
 
 fn now(tab: &Tab) -> Time {
-    tab.state.lab.timeline().now()
+    tab.state.stage.lab.timeline().now()
 }
 
 /// Counts the commands that wait for an answer which will end them.
 fn open(tab: &Tab) -> usize {
-    tab.state.lab.owed().iter().filter(|it| !it.keeps_running).count()
+    tab.state.stage.lab.owed().iter().filter(|it| !it.keeps_running).count()
 }
 
 /// Returns the actions up to the playhead, oldest first.
 fn actions(tab: &Tab) -> Vec<String> {
-    let mut all = Vec::from_iter(recent_acts(tab.state.lab.timeline()));
+    let mut all = Vec::from_iter(recent_acts(tab.state.stage.lab.timeline()));
     all.reverse();
     all.iter().map(|act| print::readable(&act.action)).collect()
 }
 
 fn headline(tab: &Tab) -> String {
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
     format!("{} {}", said.title, said.reason)
 }
@@ -105,12 +105,12 @@ fn ten_commands_typed_a_second_apart_answer_in_order() {
         }
 
         // a late answer would stand above lines that are older
-        assert!(tab.state.lab.terminals.scrollback.lines().is_sorted_by_key(|line| line.id));
+        assert!(tab.state.stage.lab.terminals.scrollback.lines().is_sorted_by_key(|line| line.id));
         let shown = settled(&mut tab);
         let answer = |line| &shown[shown.iter().position(|it| it == line).unwrap() + 1];
         assert!(answer("get foo -w json").contains("\"value\":\"YmF6\""), "{shown:#?}");
         assert_eq!([answer("del foo"), answer("get foo --rev=2")], ["1", "foo\nbar"]);
-        assert_eq!(tab.state.composed(), "put foo cat", "`health` is etcdctl's key");
+        assert_eq!(tab.state.stage.prompt().composed(), "put foo cat", "`health` is etcdctl's key");
     }
 }
 
@@ -126,7 +126,8 @@ fn a_demo_typed_at_any_pace_has_each_caption_with_its_command() {
         }
         tab.wait(20_000.0);
 
-        let deck = deck::of_run(&mut tab.state, "Late", |claim| Words::EN.caption(claim)).unwrap();
+        let deck =
+            deck::of_run(&mut tab.state.stage, "Late", |claim| Words::EN.caption(claim)).unwrap();
         let mut commands = 0;
         let mut captions = vec![Vec::new(); LATE_WATCHER.len() + 1];
         for slide in &deck.slides {
@@ -187,7 +188,7 @@ fn every_way_to_send_a_request_lets_the_last_one_finish() {
         tab.type_line("put a 1");
         tab.send(msg.clone());
 
-        let lab = &tab.state.lab;
+        let lab = &tab.state.stage.lab;
         let mut steps = lab.steps().all().iter();
         let answer = steps.find(|it| matches!(it.kind, StepKind::Answered { .. }));
         let second = lab.timeline().acts()[1].moment;
@@ -201,7 +202,7 @@ fn the_card_keeps_the_answer_that_came_at_once() {
     tab.type_line("put a 1");
     tab.type_line("get a");
 
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     let blocks = lab.terminals.scrollback.current(&[lab.owed()[0].block]);
     let lines = lab.terminals.scrollback.lines().iter().filter(|line| blocks.contains(&line.block));
     assert_eq!(Vec::from_iter(lines.map(|line| &*line.text)), ["put a 1", "OK", "get a"]);
@@ -248,7 +249,7 @@ fn a_request_waits_behind_a_line_that_hangs() {
     tab.type_line("put a 1 --endpoints=n1; put b 2 --endpoints=n2");
     tab.type_line("get b --endpoints=n2");
     tab.send(click("get a --endpoints=n2"));
-    assert_eq!((now(&tab), tab.state.lab.owed()[0].then.len()), (began, 3));
+    assert_eq!((now(&tab), tab.state.stage.lab.owed()[0].then.len()), (began, 3));
 
     tab.script("run 6s");
     tab.script("run 1s");
@@ -268,7 +269,7 @@ fn a_fault_meets_a_request_however_it_is_given() {
         let began = now(&tab);
         tab.type_line("put a 1");
         tab.send(fault.clone());
-        let crash = &tab.state.lab.timeline().acts()[1];
+        let crash = &tab.state.stage.lab.timeline().acts()[1];
         assert_eq!((print::action(&crash.action), crash.at), ("crash n1".into(), began));
     }
 }
@@ -281,7 +282,7 @@ fn a_paused_clock_stays_paused_and_the_requests_keep_their_order() {
     tab.type_line("put a 1");
     tab.type_line("put a 2");
     tab.send(click("get a"));
-    assert_eq!((now(&tab), tab.state.is_playing(), actions(&tab).len()), (began, false, 1));
+    assert_eq!((now(&tab), tab.state.stage.is_playing(), actions(&tab).len()), (began, false, 1));
 
     tab.send(Msg::Play);
     tab.wait(30_000.0);
@@ -294,7 +295,7 @@ fn a_stream_has_finished_once_it_only_waits_for_others() {
     for line in ["c2: watch a", "put a 1", "lock job", "c3: lock job", "get a"] {
         tab.type_line(line);
     }
-    let turns = Vec::from_iter(tab.state.lab.owed().iter().map(|it| it.has_turn));
+    let turns = Vec::from_iter(tab.state.stage.lab.owed().iter().map(|it| it.has_turn));
     assert_eq!(turns, [None, Some(true), Some(false), None]);
     assert!(tab.terminal().contains(&"PUT\na\n1".into()), "{:#?}", tab.terminal());
 }
@@ -319,7 +320,7 @@ fn another_terminal_and_a_race_send_at_the_same_time() {
     assert_eq!((now(&tab), open(&tab)), (began, 2));
 
     tab.type_line("request c2 put a 3; put a 4");
-    let acts = tab.state.lab.timeline().acts();
+    let acts = tab.state.stage.lab.timeline().acts();
     assert!(began < acts[2].at && acts[2].at == acts[3].at);
 }
 
@@ -374,7 +375,7 @@ fn undo_passes_over_finished_reads_except_in_a_task() {
 #[test]
 fn a_write_right_after_a_handover_reaches_the_new_leader() {
     let mut tab = start();
-    let shown = frame(tab.state.lab.timeline());
+    let shown = frame(tab.state.stage.lab.timeline());
     tab.send(Msg::Run(shown.changes.move_leader(shown.member(MachineId(2)).unwrap()).unwrap()));
     tab.wait(1000.0);
     tab.type_line("put size 7");

@@ -34,13 +34,13 @@ fn one_of_three(number: u64) -> String {
 }
 
 fn headline(tab: &Tab, words: Words) -> String {
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     let said = words.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
     format!("{} {}", said.title, said.reason)
 }
 
 fn suggestion(tab: &Tab) -> Option<StartFromBackup> {
-    start_from_backup(tab.state.lab.timeline(), tab.state.endpoint())
+    start_from_backup(tab.state.stage.lab.timeline(), tab.state.stage.prompt().endpoint())
 }
 
 /// Clicks the suggestion, and checks that these machines run one cluster with the key.
@@ -53,7 +53,7 @@ fn brings_the_key_back(tab: &mut Tab, machines: &[u64]) {
 
     let machines: Vec<MachineId> = machines.iter().copied().map(MachineId).collect();
     assert_eq!(start.members, machines);
-    assert_eq!(tab.state.lab.timeline().world().running_clusters(), [machines]);
+    assert_eq!(tab.state.stage.lab.timeline().world().running_clusters(), [machines]);
     assert_eq!(tab.script("get till --print-value-only").trim(), "3", "{:#?}", tab.terminal());
     assert_eq!(tab.script("put till 4").trim(), "OK");
 }
@@ -109,7 +109,7 @@ fn a_restore_of_one_member_is_started_alone() {
 
 #[test]
 fn only_members_of_the_running_cluster_are_offered_a_restart() {
-    let offered = |tab: &Tab| alternatives(&frame(tab.state.lab.timeline()))[0].label;
+    let offered = |tab: &Tab| alternatives(&frame(tab.state.stage.lab.timeline()))[0].label;
     let mut tab = after_loss("3 --version=3.7");
     tab.script("crash n3");
     assert_eq!(offered(&tab), Label::Cluster(ClusterAction::Restart(MachineId(3))));

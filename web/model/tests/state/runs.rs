@@ -16,7 +16,7 @@ use model::state::{
 use std::collections::BTreeSet;
 
 fn bring_back_oldest(tab: &mut Tab) {
-    let oldest = tab.state.earlier_runs().pop().expect("it is there");
+    let oldest = tab.earlier_runs().pop().expect("it is there");
     tab.send(Msg::BringBack(Some(oldest.id)));
 }
 
@@ -31,7 +31,7 @@ fn a_replaced_run_can_be_restored() {
     tab.send(Msg::NewCluster(1));
     assert_eq!(tab.earlier(), [1, 2]);
     bring_back_oldest(&mut tab);
-    assert_eq!((tab.earlier(), tab.state.lab.timeline().acts().len()), (vec![1], 2));
+    assert_eq!((tab.earlier(), tab.state.stage.lab.timeline().acts().len()), (vec![1], 2));
     tab.script(&"run 1s; crash n1; cluster 3\n".repeat(20));
     assert_eq!(tab.earlier().len(), 21, "no run pushes out another");
 }
@@ -46,7 +46,7 @@ fn a_run_is_kept_with_all_its_branches_whichever_is_open() {
     tab.script("branch 1; cluster 3");
     assert_eq!(tab.earlier(), [6]);
     bring_back_oldest(&mut tab);
-    let timeline = tab.state.lab.timeline();
+    let timeline = tab.state.stage.lab.timeline();
     assert_eq!((timeline.branch(), timeline.branches().len()), (0, 6));
 }
 
@@ -58,9 +58,9 @@ fn closing_the_page_warns_only_about_unsaved_work() {
         String::new(),
         "etcdscope 3\ncluster 3\n@1 0 crash n1\nseek 1\nend 1".into(),
     ));
-    assert!(tab.state.lab.has_actions() && !tab.state.is_fleeting(), "the file has it");
+    assert!(tab.state.stage.lab.has_actions() && !tab.is_fleeting(), "the file has it");
     tab.script("crash n2; cluster 3");
-    assert!(tab.state.is_fleeting(), "nothing has stored it");
+    assert!(tab.is_fleeting(), "nothing has stored it");
 }
 
 fn with_full_storage() -> Tab {
@@ -78,13 +78,13 @@ fn refused_runs_and_their_warning_outlast_a_reload() {
     for (script, earlier) in [("", vec![]), ("cluster 3; crash n1", vec![2])] {
         tab.script(script);
         tab.reload();
-        assert_eq!((tab.notice(), tab.state.is_fleeting()), (Some(Noticed::NotKept), true));
+        assert_eq!((tab.notice(), tab.is_fleeting()), (Some(Noticed::NotKept), true));
         assert_eq!(tab.earlier(), earlier);
     }
 
     tab.window.profile.refusal.set(None);
     tab.reload();
-    assert_eq!((tab.notice(), tab.state.is_fleeting()), (None, false));
+    assert_eq!((tab.notice(), tab.is_fleeting()), (None, false));
     assert_eq!(tab.beside("").earlier(), [1, 2]);
 }
 
@@ -125,10 +125,10 @@ fn the_run_of_a_rehearsal_is_only_kept_with_your_own_commands() {
 fn a_run_on_your_own_files_is_never_stored() {
     let mut source = Tab::open("");
     source.script("cluster 1; run until leader; put secret 1; run 1s");
-    let machine = source.state.lab.timeline().world().machines().next().expect("a member");
+    let machine = source.state.stage.lab.timeline().world().machines().next().expect("a member");
     let files = data_dir(machine, false).expect("its files");
     let mut tab = Tab::open("");
-    tab.state.take_run(
+    tab.state.navigator().take_run(
         Timeline::from_disks(Scenario::new(1, 1), &[FoundDisk { files: &files, alone: false }]),
         None,
     );
@@ -139,7 +139,7 @@ fn a_run_on_your_own_files_is_never_stored() {
         Msg::Escape,
     ] {
         tab.send(msg);
-        assert!(tab.state.is_fleeting() && tab.window.profile.storage.borrow().is_empty());
+        assert!(tab.is_fleeting() && tab.window.profile.storage.borrow().is_empty());
         let stored = tab.window.storage.borrow();
         let visit: serde_json::Value =
             stored.values().next().expect("the visit").parse().expect("JSON");
@@ -162,7 +162,7 @@ fn continuing_or_removing_a_run_spares_the_newer_version_of_another_tab() {
             bring_back_oldest(&mut second);
             second.script("crash n1");
         } else {
-            second.send(Msg::RemoveRun(second.state.earlier_runs()[0].id));
+            second.send(Msg::RemoveRun(second.earlier_runs()[0].id));
         }
         assert_eq!(first.beside("").earlier(), expected);
     }
@@ -170,7 +170,7 @@ fn continuing_or_removing_a_run_spares_the_newer_version_of_another_tab() {
 
 /// Returns the lines of the open run's text that have its cluster, its actions and its branches.
 fn work(tab: &Tab) -> BTreeSet<String> {
-    let text = share_text(tab.state.lab.timeline()).expect("it can be shared");
+    let text = share_text(tab.state.stage.lab.timeline()).expect("it can be shared");
     text.lines().filter(|line| line.starts_with(['@', 'b', 'c'])).map(String::from).collect()
 }
 
@@ -183,7 +183,7 @@ fn work_at_random(tab: &mut Tab, step: u64, dice: u64) {
         5 => _ = tab.script(&format!("cluster 3 --seed={step}; run until leader; put k{step} 1")),
         6 => {
             tab.script("odds 3 --for=1s leader n1");
-            tab.send(Msg::OpenRun(tab.state.lab.timeline().cursor(), 1));
+            tab.send(Msg::OpenRun(tab.state.stage.lab.timeline().cursor(), 1));
         }
         7 => {
             let (before, link) = (work(tab), tab.share());
@@ -192,7 +192,7 @@ fn work_at_random(tab: &mut Tab, step: u64, dice: u64) {
         }
         _ => {
             *tab = tab.beside("");
-            let runs = tab.state.earlier_runs();
+            let runs = tab.earlier_runs();
             let at = if what == 8 { 0 } else { which as usize % runs.len() };
             tab.send(Msg::BringBack(Some(runs[at].id)));
         }
@@ -217,7 +217,7 @@ fn after_random_work_in_two_tabs_every_run_is_still_there() {
 
     let mut later = tabs[0].beside("");
     let mut kept = Vec::new();
-    for run in later.state.earlier_runs() {
+    for run in later.earlier_runs() {
         later.send(Msg::BringBack(Some(run.id)));
         kept.push(work(&later));
     }

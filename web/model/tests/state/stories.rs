@@ -11,13 +11,13 @@ use model::state::{
 
 fn begin(tab: &mut Tab, story_id: StoryId) -> Option<StandIn> {
     tab.send(Msg::Story(StoryMsg::Begin(story_id)));
-    tab.state.guide.story_session().expect("it plays").stand_in
+    tab.state.stage.guide.story_session().expect("it plays").stand_in
 }
 
 fn follow_newest(tab: &mut Tab) {
-    let moment = tab.state.lab.timeline().acts().last().expect("a request").moment;
+    let moment = tab.state.stage.lab.timeline().acts().last().expect("a request").moment;
     tab.send(Msg::Follow(moment));
-    assert_eq!(tab.state.mode().followed(), Some(moment));
+    assert_eq!(tab.state.stage.mode().followed(), Some(moment));
 }
 
 #[test]
@@ -52,7 +52,10 @@ fn following_a_hanging_read_leaves_time_to_heal() {
     tab.type_line("get a");
     let before = tab.screen();
     follow_newest(&mut tab);
-    assert_eq!(tab.state.guide.story_session().and_then(|it| it.stand_in), Some(StandIn::Ahead));
+    assert_eq!(
+        tab.state.stage.guide.story_session().and_then(|it| it.stand_in),
+        Some(StandIn::Ahead)
+    );
     tab.wait(60_000.0);
     tab.send(Msg::Story(StoryMsg::Close));
     assert_eq!(tab.screen(), before);
@@ -77,12 +80,15 @@ fn a_typed_request_goes_to_the_open_member_and_starts_no_story() {
         ] {
             tab.type_line(line);
             tab.wait(16_000.0);
-            let request = account::cluster::frame(tab.state.lab.timeline()).request;
+            let request = account::cluster::frame(tab.state.stage.lab.timeline()).request;
             assert_eq!(request.map(|(_, member)| member), Some(MachineId(2)), "{line}");
             let terminal = tab.terminal();
             let [.., echo, answer] = &terminal[..] else { panic!("{terminal:?}") };
             assert!(echo.contains("--endpoints=n2") && answer == "OK", "{line}: {terminal:?}");
-            assert!(tab.state.guide.story_cursor().is_none() && tab.state.is_playing(), "{line}");
+            assert!(
+                tab.state.stage.guide.story_cursor().is_none() && tab.state.stage.is_playing(),
+                "{line}"
+            );
         }
     }
 }
@@ -93,12 +99,12 @@ fn a_command_during_a_look_at_your_request_goes_to_your_run_and_a_mistake_does_n
     tab.script("put a 1");
     follow_newest(&mut tab);
     tab.type_line("crsh n1");
-    assert!(tab.state.guide.story_session().is_some() && tab.state.ui.has_typed);
+    assert!(tab.state.stage.guide.story_session().is_some() && tab.state.stage.ui.has_typed);
     tab.type_line("etcdctl put c 3");
     tab.wait(5000.0);
-    assert!(tab.state.guide.story_session().is_none());
+    assert!(tab.state.stage.guide.story_session().is_none());
     assert_eq!(tab.script("get '' --prefix"), "a\n1\nc\n3");
-    assert_eq!(tab.state.lab.timeline().branches().len(), 1);
+    assert_eq!(tab.state.stage.lab.timeline().branches().len(), 1);
 }
 
 #[test]
@@ -115,7 +121,7 @@ fn a_story_in_a_lesson_returns_to_the_step() {
 fn a_request_in_a_presentation_starts_the_clock_and_plays() {
     let mut tab = Tab::open("lesson=01-three-machines.3&hall");
     tab.type_line("get pet --endpoints=n1 --consistency=s");
-    assert!(tab.state.is_playing());
+    assert!(tab.state.stage.is_playing());
     tab.wait(6000.0);
     assert_eq!(tab.terminal().last().map(String::as_str), Some("pet\nfox"));
 }
@@ -138,7 +144,7 @@ fn a_story_uses_your_key_in_any_alphabet_unless_it_needs_quotes() {
         let mut tab = Tab::led();
         tab.script(&format!("put {typed} 1"));
         begin(&mut tab, StoryId::Get);
-        assert!(tab.state.guide.story_session().is_some(), "{typed}");
-        assert_eq!(model::state::story::stories::key(tab.state.lab.timeline()), used);
+        assert!(tab.state.stage.guide.story_session().is_some(), "{typed}");
+        assert_eq!(model::state::story::stories::key(tab.state.stage.lab.timeline()), used);
     }
 }

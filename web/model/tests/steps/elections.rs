@@ -16,7 +16,7 @@ fn the_trail_only_turns_to_another_contender_after_a_verdict_or_if_that_one_is_a
     for seed in 1..=60 {
         let mut tab = cluster(seed);
         tab.script("crash leader; run 5s");
-        let steps = tab.state.lab.nearby_steps().of_action();
+        let steps = tab.state.stage.lab.nearby_steps().of_action();
         let told = Vec::from_iter(steps.iter().filter(|it| it.is_told(Zoom::Cluster)));
 
         let mut followed = None;
@@ -47,7 +47,7 @@ fn the_trail_only_turns_to_another_contender_after_a_verdict_or_if_that_one_is_a
 fn a_failed_try_keeps_its_verdict_and_its_tally_for_two_seconds() {
     for seed in 1..=6 {
         let mut tab = cluster(seed);
-        let world = tab.state.lab.timeline().world();
+        let world = tab.state.stage.lab.timeline().world();
         let loner = world.machine_ids().find(|it| Some(*it) != world.leader()).expect("a follower");
         tab.type_line(&format!("isolate {loner}"));
 
@@ -89,7 +89,7 @@ fn a_rival_shows_its_tally_while_the_headline_follows_another_member() {
         tab.type_line("crash leader");
         for _ in 0..100 {
             tab.wait(200.0);
-            let lab = &tab.state.lab;
+            let lab = &tab.state.stage.lab;
             let Some(told) = lab.told_step().filter(|it| it.kind == StepKind::PreVote) else {
                 continue;
             };

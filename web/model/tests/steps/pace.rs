@@ -36,12 +36,12 @@ pub(super) fn cluster(seed: u64) -> Tab {
 }
 
 pub(super) fn headline(tab: &Tab) -> String {
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0)).title
 }
 
 fn has_step(tab: &Tab, is_it: fn(&StepKind) -> bool) -> bool {
-    tab.state.lab.nearby_steps().of_action().iter().any(|step| is_it(&step.kind))
+    tab.state.stage.lab.nearby_steps().of_action().iter().any(|step| is_it(&step.kind))
 }
 
 fn is_elected(tab: &Tab) -> bool {
@@ -63,9 +63,9 @@ fn time_until(tab: &mut Tab, is_true: impl Fn(&Tab) -> bool) -> f64 {
 fn slowdown(tab: &mut Tab, line: &str) -> f64 {
     tab.wait(3000.0);
     tab.type_line(line);
-    let start = tab.state.lab.timeline().now();
-    let real_ms = time_until(tab, |tab| tab.state.lab.owed().is_empty());
-    real_ms * 1000.0 / tab.state.lab.timeline().now().since(start).us() as f64
+    let start = tab.state.stage.lab.timeline().now();
+    let real_ms = time_until(tab, |tab| tab.state.stage.lab.owed().is_empty());
+    real_ms * 1000.0 / tab.state.stage.lab.timeline().now().since(start).us() as f64
 }
 
 #[test]
@@ -75,13 +75,13 @@ fn a_new_leader_takes_under_13_seconds_besides_failed_tries_and_a_first_answer_u
         let mut tab = cluster(seed);
         for line in ["put pet dog --endpoints=n1", "get pet --endpoints=n2"] {
             tab.type_line(line);
-            let waited = time_until(&mut tab, |tab| tab.state.lab.owed().is_empty());
+            let waited = time_until(&mut tab, |tab| tab.state.stage.lab.owed().is_empty());
             assert!((4000.0..12_000.0).contains(&waited), "seed {seed}, {line}: {waited}");
             tab.wait(3000.0);
         }
         tab.type_line("crash leader");
         let waited = time_until(&mut tab, is_elected);
-        let steps = tab.state.lab.nearby_steps().of_action();
+        let steps = tab.state.stage.lab.nearby_steps().of_action();
         let failed = steps.iter().filter(|it| matches!(it.kind, StepKind::Unelected { .. }));
         let limit = 13_000.0 + FAILED_TRY_MS * failed.count() as f64;
         slow.extend((waited > limit).then_some((seed, waited)));
@@ -193,9 +193,9 @@ fn time_never_hurries_into_a_loss_and_its_button_lands_before_it() {
         tab.script(setup);
         tab.type_line(line);
         tab.wait(30_000.0);
-        let wait = Wait::of(tab.state.lab.timeline()).expect("a wait");
+        let wait = Wait::of(tab.state.stage.lab.timeline()).expect("a wait");
         tab.send(Msg::Gesture(GestureMsg::Skip(wait)));
-        time_until(&mut tab, |tab| !tab.state.is_computing());
+        time_until(&mut tab, |tab| !tab.state.stage.is_computing());
         assert!(!has_step(&tab, StepKind::is_loss), "{line}");
         assert!(time_until(&mut tab, |tab| has_step(tab, StepKind::is_loss)) < 1000.0, "{line}");
     }
@@ -207,9 +207,9 @@ fn time_does_not_hurry_while_you_type_or_a_menu_is_open() {
         let mut tab = cluster(7);
         tab.type_line("crash leader");
         tab.send(msg);
-        let start = tab.state.lab.timeline().now();
+        let start = tab.state.stage.lab.timeline().now();
         tab.wait(10_000.0);
-        assert!(tab.state.lab.timeline().now().since(start) < Time::from_ms(650));
+        assert!(tab.state.stage.lab.timeline().now().since(start) < Time::from_ms(650));
     }
 }
 
@@ -219,7 +219,10 @@ fn time_holds_after_the_leader_is_cut_off_by_hand() {
     let mut tab = cluster(7);
     tab.send(click("partition n4 n1 | n2 n3 n5"));
     tab.wait(600_000.0);
-    assert_eq!(tab.state.lab.clock.held_leader(tab.state.lab.timeline()), Some(MachineId(4)));
+    assert_eq!(
+        tab.state.stage.lab.clock.held_leader(tab.state.stage.lab.timeline()),
+        Some(MachineId(4))
+    );
     assert_eq!(headline(&tab), EN.steps.heartbeat_lost(N4)[1]);
 
     tab.type_line("put pet fox --endpoints=n4");
@@ -229,7 +232,7 @@ fn time_holds_after_the_leader_is_cut_off_by_hand() {
     let mut tab = cluster(7);
     tab.send(click("isolate n1"));
     tab.wait(20_000.0);
-    assert!(tab.state.is_playing());
+    assert!(tab.state.stage.is_playing());
 }
 
 #[test]
@@ -237,9 +240,9 @@ fn the_arrows_go_by_steps_in_a_shared_run_too_and_record_nothing_ahead() {
     let mut tab = cluster(7);
     tab.type_line("get pet --endpoints=n1");
     let mut headlines = vec![headline(&tab)];
-    while tab.state.lab.has_next_step() {
+    while tab.state.stage.lab.has_next_step() {
         tab.send(Msg::Forward);
-        assert!(!tab.state.is_playing() && !tab.state.lab.timeline().in_the_past());
+        assert!(!tab.state.stage.is_playing() && !tab.state.stage.lab.timeline().in_the_past());
         headlines.push(headline(&tab));
     }
     assert_eq!(
@@ -260,7 +263,7 @@ fn the_arrows_go_by_steps_in_a_shared_run_too_and_record_nothing_ahead() {
         assert_eq!(headline(&other), *expected);
     }
     other.send(Msg::Play);
-    assert!(time_until(&mut other, |tab| !tab.state.lab.timeline().in_the_past()) > 7000.0);
+    assert!(time_until(&mut other, |tab| !tab.state.stage.lab.timeline().in_the_past()) > 7000.0);
 }
 
 #[test]
@@ -281,7 +284,7 @@ fn a_watch_says_that_it_broke_and_its_retry_can_be_skipped_to() {
     time_until(&mut tab, |tab| headline(tab) == EN.steps.watch_lost(N1, 2)[1]);
 
     tab.script("run 30s; restart n1; run 500ms");
-    assert_eq!(Wait::of(tab.state.lab.timeline()), Some(Wait::Reconnection));
+    assert_eq!(Wait::of(tab.state.stage.lab.timeline()), Some(Wait::Reconnection));
     tab.send(Msg::Gesture(GestureMsg::Skip(Wait::Reconnection)));
     assert!(
         time_until(&mut tab, |tab| has_phrase(&headline(tab), EN.steps.watch_resumed[1])) < 2000.0
@@ -295,7 +298,7 @@ fn the_timeout_of_a_lost_write_is_not_blamed_on_a_later_fault() {
     tab.type_line("put pet dog --endpoints=n4");
     tab.script("run 3s; heal; run 1600ms; crash leader; run 450ms");
 
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
     assert!(said.title.contains("timed out") && !said.reason.contains("down"), "{said:?}");
 }
@@ -311,26 +314,29 @@ fn an_undone_action_leaves_nothing_behind_for_the_next() {
     tab.type_line("shutdown n1");
     tab.send(Msg::Gesture(GestureMsg::Undo));
     tab.type_line("restart n1");
-    assert!(tab.state.lab.terminals.impossible.is_some(), "{:?}", tab.terminal());
+    assert!(tab.state.stage.lab.terminals.impossible.is_some(), "{:?}", tab.terminal());
 }
 
 #[test]
 fn the_arrow_finds_a_step_long_after_the_action_and_else_does_nothing() {
     let mut tab = cluster(7);
     tab.send(Msg::Forward);
-    assert!(tab.state.is_playing());
+    assert!(tab.state.stage.is_playing());
 
     slowdown(&mut tab, "lease grant 10");
     tab.type_line("run 8s");
     tab.send(Msg::Forward);
-    assert!(matches!(tab.state.lab.nearby_steps().current().kind, StepKind::LeaseExpired { .. }));
+    assert!(matches!(
+        tab.state.stage.lab.nearby_steps().current().kind,
+        StepKind::LeaseExpired { .. }
+    ));
 }
 
 #[test]
 fn a_restart_just_before_another_event_gets_all_its_steps() {
     let mut tab = cluster(7);
     tab.script("crash n1; run 1s");
-    let lab = &mut tab.state.lab;
+    let lab = &mut tab.state.stage.lab;
     let due = lab.timeline().next_at().expect("a next event");
     lab.go_to(lab.timeline().cursor(), due.since(Time(1)));
     lab.play();
@@ -341,5 +347,5 @@ fn a_restart_just_before_another_event_gets_all_its_steps() {
     tab.wait(2000.0);
     assert_eq!(headline(&tab), fill_gap(EN.steps.wal_read[1], "member", N1));
     tab.wait(20_000.0);
-    assert!(tab.state.lab.timeline().now().since(due) > Time::from_ms(100));
+    assert!(tab.state.stage.lab.timeline().now().since(due) > Time::from_ms(100));
 }

@@ -29,7 +29,7 @@ const CAPACITY: Capacity = Capacity { indexes: 6, revisions: 6, fold_step: 1, ha
 
 /// Reads the picture with one member opened.
 pub(super) fn rows(tab: &Tab, member: MachineId) -> Rows {
-    let (lab, frame) = (&tab.state.lab, frame(tab.state.lab.timeline()));
+    let (lab, frame) = (&tab.state.stage.lab, frame(tab.state.stage.lab.timeline()));
     let opened = Some(Opened { member, story: None });
     let options = Options { opened, ..Options::new(Words::EN.pictures(), Theme::estimated()) };
     let account =
@@ -144,7 +144,7 @@ fn each_member_strikes_its_entry_out_before_it_replaces_it() {
 fn the_reason_for_a_read_and_for_a_lost_entry_stays_at_the_end() {
     for seed in 1..=6 {
         let mut tab = cluster(seed);
-        let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+        let leader = tab.state.stage.lab.timeline().world().leader().expect("a leader");
         let last_remark = |tab: &mut Tab, line| {
             tab.type_line(line);
             tab.wait(20_000.0);
@@ -167,7 +167,7 @@ fn members_that_get_the_leaders_entries_together_strike_their_own_out_together()
     let mut together = 0;
     for seed in 1..=8 {
         let mut tab = cluster(seed);
-        let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+        let leader = tab.state.stage.lab.timeline().world().leader().expect("a leader");
         let follower = MachineId(leader.0 % 5 + 1);
         let others = (1..=5).map(MachineId).filter(|it| ![leader, follower].contains(it));
         let others = String::from_iter(others.map(|it| format!(" {it}")));
@@ -183,7 +183,7 @@ fn members_that_get_the_leaders_entries_together_strike_their_own_out_together()
             }
             tab.wait(LOOK_MS);
         }
-        let steps = tab.state.lab.nearby_steps().of_action().iter();
+        let steps = tab.state.stage.lab.nearby_steps().of_action().iter();
         let times = Vec::from_iter(
             steps.filter(|it| matches!(it.kind, StepKind::Dropped { .. })).map(|it| it.at),
         );
@@ -202,7 +202,7 @@ fn members_that_get_the_leaders_entries_together_strike_their_own_out_together()
 fn followers_compact_together() {
     for seed in 1..=6 {
         let mut tab = cluster(seed);
-        let leader = tab.state.lab.timeline().world().leader().expect("a leader");
+        let leader = tab.state.stage.lab.timeline().world().leader().expect("a leader");
         let asked = if leader == MachineId(1) { "n2" } else { "n1" };
         tab.script("put pet dog; run 300ms");
         tab.type_line(&format!("compaction 3 --endpoints={asked}"));
@@ -210,7 +210,7 @@ fn followers_compact_together() {
         let mut apart_ms = 0.0;
         for _ in 0..750 {
             let followers =
-                tab.state.lab.timeline().world().machines().filter(|it| it.id != leader);
+                tab.state.stage.lab.timeline().world().machines().filter(|it| it.id != leader);
             let stores = followers.flat_map(|it| &it.server).map(|it| it.store());
             if (1..4).contains(&stores.filter(|it| it.compact_revision() == 3).count()) {
                 apart_ms += LOOK_MS;
@@ -265,20 +265,20 @@ fn in_a_challenge_a_put_during_a_handover_gets_its_reason() {
     let mut dropped = 0;
     for wait_ms in (1..400).step_by(50) {
         let mut tab = Tab::open("#lesson=challenges.3");
-        assert!(!tab.state.mode().tells_action);
+        assert!(!tab.state.stage.mode().tells_action);
 
         // a handover of your own client would finish before your put is sent
-        let successor = tab.state.lab.timeline().world().member_at(MachineId(2));
+        let successor = tab.state.stage.lab.timeline().world().member_at(MachineId(2));
         tab.script(&format!(
             "request c2 move-leader {successor:x} --endpoints=n1; run {wait_ms}ms"
         ));
         tab.type_line("put size 7 --endpoints=n3");
         tab.wait(30_000.0);
 
-        let lab = &tab.state.lab;
+        let lab = &tab.state.stage.lab;
         if !lab.owed().is_empty() {
             let said = Words::EN.claim(&claim(lab, &frame(lab.timeline()), &Default::default(), 0));
-            assert!(tab.state.mode().tells_action);
+            assert!(tab.state.stage.mode().tells_action);
             assert!(
                 said.reason.contains(&EN.steps.discarded_in_handover(N1)[1]),
                 "{wait_ms}: {said:?}"
@@ -297,7 +297,7 @@ fn the_first_sentences_of_a_visit_explain_their_words_and_agree_with_the_picture
         tab.type_line(line);
         for _ in 0..150 {
             tab.wait(100.0);
-            let lab = &tab.state.lab;
+            let lab = &tab.state.stage.lab;
             let now = claim(lab, &frame(lab.timeline()), &Default::default(), 0);
             let sentences = Words::EN.claim(&now);
             let reason = if now.step.is_none() { sentences.reason } else { String::new() };
@@ -360,13 +360,13 @@ fn no_release_skips_a_turn_of_a_request() {
 
             let mut seen = Vec::new();
             for _ in 0..150 {
-                let turn = tab.state.lab.nearby_steps().turn();
+                let turn = tab.state.stage.lab.nearby_steps().turn();
                 seen.extend(turn.map(|(step, turn)| (step.moment, turn)));
                 tab.wait(100.0);
             }
             seen.dedup();
 
-            let steps = tab.state.lab.nearby_steps().of_action();
+            let steps = tab.state.stage.lab.nearby_steps().of_action();
             let told = steps.iter().filter(|it| it.is_told(Zoom::Cluster));
             let turns = told.flat_map(|it| it.turns.iter().map(|turn| (it.moment, *turn)));
             assert_eq!(seen, Vec::from_iter(turns), "{release}: {line} at n{member}");

@@ -14,7 +14,11 @@ use model::{
         learn::{LearnMsg, library, topics::Example},
         lesson::session::LessonSession,
         msg::{LessonMsg, Msg},
-        storage::device::{Device, Entry, NotStored, Shelf},
+        stage::Stage,
+        storage::{
+            device::{Device, Entry, NotStored, Shelf},
+            runs::EarlierRun,
+        },
         ui::notice::Noticed,
     },
     text::Words,
@@ -191,10 +195,13 @@ impl Tab {
         self.state.update(msg, self.now_ms);
         self.wake();
         if self.state.library.take_request() {
-            self.lesson(LessonMsg::Loaded(self.state.language, Some(LESSONS.with(Rc::clone))));
+            self.lesson(LessonMsg::Loaded(
+                self.state.stage.ui.language,
+                Some(LESSONS.with(Rc::clone)),
+            ));
         }
         for _ in 0..1000 {
-            if !self.state.is_arriving() {
+            if !self.state.stage.is_navigating() {
                 return;
             }
             assert!(self.due_ms.is_some(), "nothing will finish the opening");
@@ -205,7 +212,7 @@ impl Tab {
 
     fn wake(&mut self) {
         // at full speed, time would never give way otherwise
-        let is_busy = self.state.lab.clock.playback.rate().is_infinite();
+        let is_busy = self.state.stage.lab.clock.playback.rate().is_infinite();
         let checks = Cell::new(0);
         let next_ms =
             self.state.advance(self.now_ms, || checks.replace(checks.get() + 1) > 20 || is_busy);
@@ -213,7 +220,8 @@ impl Tab {
         if self.state.has_unsaved_changes() {
             self.state.save();
         }
-        if let Some(msg) = deck::extension(&mut self.state, |claim| Words::EN.caption(claim)) {
+        if let Some(msg) = deck::extension(&mut self.state.stage, |claim| Words::EN.caption(claim))
+        {
             self.send(msg);
         }
     }
@@ -238,7 +246,7 @@ impl Tab {
 
     /// Runs commands to their end, and returns what they print.
     pub fn script(&mut self, lines: &str) -> String {
-        let output = self.state.run_script(lines);
+        let output = self.state.input().run_script(lines);
         self.send(Msg::Refresh);
         output.to_string()
     }
@@ -269,8 +277,8 @@ impl Tab {
     }
 
     pub fn share(&mut self) -> String {
-        let link = self.state.link_with_run().expect("the run can be shared");
-        self.state.show_link(link.clone());
+        let link = self.state.links().link_with_run().expect("the run can be shared");
+        self.state.router().show_link(link.clone());
         self.send(Msg::Share);
         link
     }
@@ -280,15 +288,16 @@ impl Tab {
     }
 
     pub fn session(&self) -> &LessonSession {
-        self.state.guide.session().expect("a lesson is open")
+        self.state.stage.guide.session().expect("a lesson is open")
     }
 
     pub fn notice(&self) -> Option<Noticed> {
-        self.state.ui.notice.clone().map(|notice| notice.what)
+        self.state.stage.ui.notice.clone().map(|notice| notice.what)
     }
 
     pub fn terminal(&self) -> Vec<String> {
         self.state
+            .stage
             .lab
             .terminals
             .scrollback
@@ -297,20 +306,32 @@ impl Tab {
             .collect()
     }
 
+    pub fn offered(&self) -> Option<u32> {
+        self.state.storage.offered_run(&self.state.stage)
+    }
+
+    pub fn is_fleeting(&self) -> bool {
+        self.state.storage.is_fleeting(&self.state.stage)
+    }
+
+    pub fn earlier_runs(&self) -> Vec<EarlierRun> {
+        self.state.storage.earlier_runs(&self.state.stage, &self.state.library)
+    }
+
     /// The number of actions in each earlier run, newest first.
     pub fn earlier(&self) -> Vec<usize> {
-        self.state.earlier_runs().iter().map(|run| run.actions).collect()
+        self.earlier_runs().iter().map(|run| run.actions).collect()
     }
 
     /// Describes the run, the moment and the view.
     pub fn screen(&self) -> String {
-        let State { guide, lab, ui, .. } = &self.state;
+        let Stage { guide, lab, ui, .. } = &self.state.stage;
         let timeline = lab.timeline();
         format!(
             "{} {:?} of {:?}; moment {} at {} with {} actions, digest {:x}; story {:?}; {:?}",
-            self.state.place(),
+            self.state.stage.place(),
             ui.level,
-            self.state.member().filter(|_| ui.level.has_member()),
+            self.state.stage.member().filter(|_| ui.level.has_member()),
             timeline.cursor(),
             timeline.now(),
             timeline.acts_in_all(),

@@ -62,12 +62,12 @@ fn an_editor_is_refused_and_not_looked_up() {
         ("emacs backup.sh", "cat > FILE <<EOF"),
         ("nano", "cat > FILE <<EOF"),
     ] {
-        assert!(!tab.state.lab.is_question(line), "{line}");
+        assert!(!tab.state.stage.lab.is_question(line), "{line}");
         let shown = enter(&mut tab, line);
         assert!(shown.contains("there's no editor here") && shown.contains(answer), "{shown}");
     }
     assert!(enter(&mut tab, &format!("less {MANIFEST}")).contains("no program called less"));
-    assert!(tab.state.lab.is_question("view the log of a member"));
+    assert!(tab.state.stage.lab.is_question("view the log of a member"));
 }
 
 #[test]
@@ -113,8 +113,8 @@ fn a_variable_in_front_of_a_line_does_not_name_its_step() {
         let mut tab = start();
         tab.send(Msg::Pause);
         tab.type_line(line);
-        let moment = tab.state.lab.timeline().acts()[0].moment;
-        let step = tab.state.lab.steps().all().iter().find(|step| step.moment == moment);
+        let moment = tab.state.stage.lab.timeline().acts()[0].moment;
+        let step = tab.state.stage.lab.steps().all().iter().find(|step| step.moment == moment);
         assert_eq!(model::text::Words::EN.step_title(step.expect("the request")), "put", "{line}");
     }
 }
@@ -123,7 +123,7 @@ fn a_variable_in_front_of_a_line_does_not_name_its_step() {
 fn kubectl_says_that_there_is_no_kubernetes_and_offers_its_lessons() {
     let mut tab = start();
     let offers = |tab: &Tab| {
-        let lines = tab.state.lab.terminals.scrollback.lines().iter();
+        let lines = tab.state.stage.lab.terminals.scrollback.lines().iter();
         lines.filter(|line| line.kind == LineKind::KubernetesLessons).count()
     };
     let refused = ["kubectl get pods", "kubectl apply -f pod.yaml", "kubectl", "kubectl start n1"];

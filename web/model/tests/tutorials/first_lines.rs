@@ -53,7 +53,7 @@ fn compose_acts_on_all_members_unless_it_names_some() {
     for line in ["docker compose stop", "docker-compose down -v --remove-orphans"] {
         let mut tab = start();
         enter(&mut tab, &format!("put a 1; {line}"));
-        assert!(tab.state.lab.timeline().world().machines().all(|it| !it.is_up()), "{line}");
+        assert!(tab.state.stage.lab.timeline().world().machines().all(|it| !it.is_up()), "{line}");
         enter(&mut tab, "docker compose up -d; sleep 5");
         assert_eq!(store(&mut tab), "a 1", "{line}");
     }

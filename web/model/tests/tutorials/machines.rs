@@ -35,7 +35,7 @@ fn connecting_one_container_leaves_another_disconnected() {
         ("docker network connect net etcd1", 0),
     ] {
         enter(&mut tab, line);
-        assert_eq!(tab.state.lab.timeline().world().network().cuts().count(), cuts, "{line}");
+        assert_eq!(tab.state.stage.lab.timeline().world().network().cuts().count(), cuts, "{line}");
     }
 }
 

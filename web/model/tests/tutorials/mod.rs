@@ -24,16 +24,23 @@ fn start() -> Tab {
 
 /// Types a text, and waits for its answers. Returns what the terminal has gained.
 fn enter(tab: &mut Tab, text: &str) -> String {
-    let before = tab.state.lab.terminals.scrollback.lines().iter().map(|line| line.id).max();
+    let before = tab.state.stage.lab.terminals.scrollback.lines().iter().map(|line| line.id).max();
     tab.type_line(text);
     let is_over = (0..2000).any(|_| {
         tab.wait(200.0);
-        tab.state.lab.owed().iter().all(|owed| owed.reads.is_some())
+        tab.state.stage.lab.owed().iter().all(|owed| owed.reads.is_some())
     });
     assert!(is_over, "{text} doesn't end: {:?}", tab.terminal());
 
-    let lines =
-        tab.state.lab.terminals.scrollback.lines().iter().filter(|line| Some(line.id) > before);
+    let lines = tab
+        .state
+        .stage
+        .lab
+        .terminals
+        .scrollback
+        .lines()
+        .iter()
+        .filter(|line| Some(line.id) > before);
     lines.map(|line| format!("{}\n", line.text)).collect()
 }
 
@@ -44,5 +51,5 @@ fn store(tab: &mut Tab) -> String {
 
 /// Returns the actions as a kept run has them.
 fn actions(tab: &Tab) -> Vec<String> {
-    tab.state.lab.timeline().acts().iter().map(|act| print::action(&act.action)).collect()
+    tab.state.stage.lab.timeline().acts().iter().map(|act| print::action(&act.action)).collect()
 }

@@ -32,11 +32,11 @@ fn a_fault_meets_a_single_request_and_an_endless_loop_on_their_way() {
         ["put a 1", "heal; put a 1", "./etcdctl put a ';' | cat", "while true; do put a 1; done"]
     {
         let mut tab = start();
-        let began = tab.state.lab.timeline().now();
+        let began = tab.state.stage.lab.timeline().now();
         tab.type_line(line);
         tab.type_line("crash n1");
         assert_eq!(actions(&tab).pop().as_deref(), Some("crash n1"), "{line}");
-        assert_eq!(tab.state.lab.timeline().now(), began, "{line}");
+        assert_eq!(tab.state.stage.lab.timeline().now(), began, "{line}");
     }
 }
 
@@ -54,7 +54,7 @@ fn a_repair_gets_past_a_line_that_waits_for_it() {
     let mut tab = start();
     tab.type_line("pause n1; put a 1 --endpoints=n1 --command-timeout=1h; put b 2");
     tab.type_line("resume n1");
-    assert!(tab.state.lab.clock.playback.playing);
+    assert!(tab.state.stage.lab.clock.playback.playing);
     tab.script("run 10s; run 1s");
     assert!(store(&mut tab).ends_with("b 2"));
 }

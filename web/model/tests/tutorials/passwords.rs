@@ -13,7 +13,7 @@ const SECRET: &str = "xyzzy";
 const BOTH_PROMPTS: &str = "Password of ann:\nType password of ann again for confirmation:";
 
 fn asks(tab: &Tab) -> bool {
-    tab.state.lab.terminals.awaited(FIRST) == Some(Awaited::Password)
+    tab.state.stage.lab.terminals.awaited(FIRST) == Some(Awaited::Password)
 }
 
 /// Answers a prompt.
@@ -37,7 +37,7 @@ fn can_log_in(tab: &mut Tab, user: &str, password: &str) -> bool {
 
 /// Checks the terminal, the steps and the lines of the actions from `first` on.
 fn assert_hidden(tab: &Tab, first: usize) {
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     let acts = &lab.timeline().acts()[first..];
     let steps = lab.steps().all().iter().filter(|step| step.moment >= acts[0].moment);
     let mut shown = tab.terminal();
@@ -118,7 +118,8 @@ fn every_way_to_name_a_user_asks_for_its_password() {
     ] {
         for is_pasted in [false, true] {
             let mut tab = with_auth();
-            let composer = tab.state.lab.composer.at_member(is_pasted.then_some(MachineId(3)));
+            let composer =
+                tab.state.stage.lab.composer.at_member(is_pasted.then_some(MachineId(3)));
             tab.send(Msg::Gesture(GestureMsg::Adjust(composer)));
             let shown = if is_pasted {
                 enter(&mut tab, &format!("{command}\n{SECRET}"))
@@ -244,20 +245,20 @@ fn the_run_box_forgets_half_a_password() {
     run(&mut tab, "user add ann; put late 1");
     run(&mut tab, SECRET);
     tab.send(Msg::Draft(SECRET.into()));
-    tab.send(Msg::Cancel(tab.state.lab.owed()[0].block));
+    tab.send(Msg::Cancel(tab.state.stage.lab.owed()[0].block));
     tab.wait(5000.0);
-    assert!(!asks(&tab) && actions(&tab).is_empty() && tab.state.ui.draft.text().is_empty());
+    assert!(!asks(&tab) && actions(&tab).is_empty() && tab.state.stage.ui.draft.text().is_empty());
 
     run(&mut tab, "user add ann");
     run(&mut tab, SECRET);
     tab.send(Msg::Draft(SECRET.into()));
-    tab.send(Msg::Gesture(GestureMsg::Compose(tab.state.lab.composer.with_verb(Verb::Get))));
+    tab.send(Msg::Gesture(GestureMsg::Compose(tab.state.stage.lab.composer.with_verb(Verb::Get))));
     tab.send(Msg::Submit { advised: None });
     assert_eq!(actions(&tab).len(), 1, "a click doesn't replace the password");
 
     enter(&mut tab, "user add bob");
     tab.send(Msg::Draft(SECRET.into()));
     tab.reload();
-    assert!(!asks(&tab) && tab.state.ui.draft.text().is_empty());
+    assert!(!asks(&tab) && tab.state.stage.ui.draft.text().is_empty());
     assert_hidden(&tab, 0);
 }

@@ -4,7 +4,7 @@ use super::{enter, start, store};
 use crate::support::tab::Tab;
 
 fn card(tab: &Tab) -> Vec<String> {
-    let back = &tab.state.lab.terminals.scrollback;
+    let back = &tab.state.stage.lab.terminals.scrollback;
     let lines = |block| back.lines().iter().filter(move |line| line.block == block);
     back.current(&[]).into_iter().flat_map(lines).map(|line| line.text.to_string()).collect()
 }

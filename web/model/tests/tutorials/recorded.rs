@@ -34,7 +34,7 @@ fn replay(recording: &str) {
         enter(&mut tab, &format!("$ {step}"));
 
         let mut printed = String::new();
-        for line in tab.state.lab.terminals.scrollback.lines() {
+        for line in tab.state.stage.lab.terminals.scrollback.lines() {
             assert_ne!(line.kind, LineKind::Error, "{step}: {}", line.text);
             if let LineKind::Printed { parts, .. } = &line.kind {
                 let parts = parts.iter().filter(|it| matches!(it.0, Stream::Out | Stream::Err));

@@ -11,7 +11,7 @@ use model::state::{
 const TWO_PUTS: [&str; 5] = ["", "put left 1", "put right 2", "", ""];
 
 fn is_open(tab: &Tab) -> bool {
-    tab.state.lab.terminals.is_reading_input(FIRST)
+    tab.state.stage.lab.terminals.is_reading_input(FIRST)
 }
 
 fn type_all(tab: &mut Tab, lines: &[&str]) {
@@ -119,9 +119,9 @@ fn ctrl_c_abandons_the_transaction_and_the_rest_of_its_line() {
         for line in ["watch a", command, "", "put a 1"] {
             tab.type_line(line);
         }
-        tab.send(Msg::Cancel(tab.state.lab.owed().last().expect("the transaction").block));
+        tab.send(Msg::Cancel(tab.state.stage.lab.owed().last().expect("the transaction").block));
         tab.wait(5000.0);
-        assert!(!is_open(&tab) && tab.state.lab.owed().len() == 1, "the watch goes on");
+        assert!(!is_open(&tab) && tab.state.stage.lab.owed().len() == 1, "the watch goes on");
         assert_eq!(store(&mut tab), "");
     }
 }
@@ -130,13 +130,13 @@ fn ctrl_c_abandons_the_transaction_and_the_rest_of_its_line() {
 fn clicks_scripts_and_other_terminals_leave_a_transaction_open() {
     let mut tab = start();
     type_all(&mut tab, &["txn -i", "", "put a 1"]);
-    tab.send(Msg::Gesture(GestureMsg::Send(tab.state.lab.composer.with_verb(Verb::Get))));
+    tab.send(Msg::Gesture(GestureMsg::Send(tab.state.stage.lab.composer.with_verb(Verb::Get))));
     assert_eq!(actions(&tab).len(), 1);
     assert!(tab.script("txn -i").contains("Error: EOF"));
     tab.send(Msg::OpenTerminal);
     tab.send(Msg::Type(1, "txn".into()));
     tab.send(Msg::CloseTerminal(1));
-    assert!(!tab.state.lab.terminals.is_reading_input(1));
+    assert!(!tab.state.stage.lab.terminals.is_reading_input(1));
 
     type_all(&mut tab, &["put b 2", "", ""]);
     assert_eq!(store(&mut tab), "a 1 b 2");
@@ -145,7 +145,7 @@ fn clicks_scripts_and_other_terminals_leave_a_transaction_open() {
 #[test]
 fn a_typed_transaction_follows_the_plug_and_the_variables() {
     let mut tab = start();
-    let composer = tab.state.lab.composer.at_member(Some(engine::base::MachineId(3)));
+    let composer = tab.state.stage.lab.composer.at_member(Some(engine::base::MachineId(3)));
     tab.send(Msg::Gesture(GestureMsg::Adjust(composer)));
     type_all(&mut tab, &["export ETCDCTL_WRITE_OUT=json", "txn", "", ""]);
     assert!(enter(&mut tab, "").contains("\"succeeded\":true"));

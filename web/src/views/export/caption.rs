@@ -41,10 +41,10 @@ impl SlideCaption {
 
     /// Returns the caption of a lesson's step, or else of a story's step or the open member.
     pub fn of_step(words: Words, state: &State) -> SlideCaption {
-        let (title, detail) = story::sentences(words, state).unwrap_or_default();
+        let (title, detail) = story::sentences(words, &state.stage).unwrap_or_default();
         let of_story = SlideCaption::from_sentences(&title, &detail);
-        let mode = state.mode();
-        let Some(session) = state.file_session().filter(|_| mode.plot.is_none()) else {
+        let mode = state.stage.mode();
+        let Some(session) = state.stage.file_session().filter(|_| mode.plot.is_none()) else {
             return of_story;
         };
 
@@ -125,8 +125,8 @@ pub struct FooterLine {
 impl FooterLine {
     /// Returns what a lesson's step quotes, or else the command that the picture is about.
     pub(super) fn all(words: Words, state: &State) -> Vec<FooterLine> {
-        let (lab, mode) = (&state.lab, state.mode());
-        let session = state.lesson_session().filter(|it| it.is_at_rest(lab));
+        let (lab, mode) = (&state.stage.lab, state.stage.mode());
+        let session = state.stage.lesson_session().filter(|it| it.is_at_rest(lab));
         let quoted = session.map(|it| quotes::find(it, lab.timeline())).unwrap_or_default();
         let line = |source: String, quote: Quote| FooterLine {
             source: isolate_arguments(&source),
@@ -138,7 +138,7 @@ impl FooterLine {
         }
 
         let newest = if mode.demo.is_some() {
-            Quote::of_slide(state)
+            Quote::of_slide(&state.stage)
         } else {
             Quote::newest(lab, mode.followed())
         };

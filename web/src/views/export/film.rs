@@ -42,7 +42,7 @@ impl Film {
 
     pub fn new(show: Slideshow, painter: FigurePainter) -> Film {
         let mut film = Film {
-            level: show.state.ui.level,
+            level: show.state.stage.ui.level,
             show,
             painter,
             pacer: Pacer::default(),
@@ -69,9 +69,9 @@ impl Film {
 
     /// Lets a frame pass and draws as little as it can, to find out how long the film is. Returns false at its end.
     pub fn skip_frame(&mut self) -> bool {
-        if self.show.state.is_playing() {
+        if self.show.state.stage.is_playing() {
             self.show.advance(FRAME_MS);
-            if !self.show.state.is_playing() {
+            if !self.show.state.stage.is_playing() {
                 self.draw_scene();
             }
             return true;
@@ -98,7 +98,7 @@ impl Film {
 
     /// Returns how long the frame lasts.
     fn end_frame(&mut self) -> f64 {
-        let (now_ms, was_playing) = (self.show.now_ms, self.show.state.is_playing());
+        let (now_ms, was_playing) = (self.show.now_ms, self.show.state.stage.is_playing());
         self.is_held = !was_playing && self.transition.end_ms() <= now_ms;
         let min_hold_ms = if self.show.steps.is_empty() { MIN_LAST_HOLD_MS } else { MIN_HOLD_MS };
         let duration_ms =
@@ -138,14 +138,14 @@ impl Film {
         let scene = Slide::scene(&mut self.painter, state);
         let screen = Screen { real_ms: now_ms, allows_motion: true };
         let Playing { scene, pace, timing, .. } =
-            self.pacer.show_on(screen, self.painter.words, scene, state);
+            self.pacer.show_on(screen, self.painter.words, scene, &state.stage);
         self.clock = timing.clock(now_ms);
         if scene == self.scene {
             return;
         }
 
         // as on the page, nothing glides on a time axis
-        let level = state.ui.level;
+        let level = state.stage.ui.level;
         let is_cut = level != self.level || level == Level::Lanes;
         self.transition =
             self.transition.towards(&scene, if is_cut { Pace::Snap } else { pace }, self.clock);
@@ -168,7 +168,7 @@ impl Iterator for Film {
         let duration_ms = self.end_frame();
 
         // a story's step has already happened while its beats play, and the answer mustn't come before them
-        if self.is_held || self.show.state.is_playing() {
+        if self.is_held || self.show.state.stage.is_playing() {
             self.footer.clone_from(&slide.footer);
         }
         for line in slide.footer.iter_mut().filter(|line| !self.footer.contains(line)) {

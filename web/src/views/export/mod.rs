@@ -15,7 +15,7 @@ use crate::ui::send;
 pub use caption::SlideCaption;
 pub use film::{Film, FilmFrame};
 use model::{
-    state::{export::ExportMsg, msg::Msg},
+    state::msg::{ExportMsg, Msg},
     text::Words,
 };
 pub use slide::{SLIDE_PIXELS, Slide};

@@ -63,14 +63,14 @@ impl Slide {
     /// Returns the scene of the open level. The ring stands in for a tool without one.
     pub fn scene(painter: &mut FigurePainter, state: &State) -> Scene {
         let size = Slide::room();
-        painter.scene(state, size).unwrap_or_else(|| painter.members(state, size))
+        painter.scene(&state.stage, size).unwrap_or_else(|| painter.members(&state.stage, size))
     }
 
     /// Returns the slide of a lesson's or a story's open step, at rest.
     pub fn of_step(painter: &mut FigurePainter, state: &State) -> Slide {
         let scene = Slide::scene(painter, state);
         let Playing { scene, .. } =
-            Pacer::default().show_on(Screen::PAPER, painter.words, scene, state);
+            Pacer::default().show_on(Screen::PAPER, painter.words, scene, &state.stage);
         Slide::new(painter, state, SlideCaption::of_step(painter.words, state), &scene)
     }
 
@@ -86,7 +86,7 @@ impl Slide {
             transition: Transition::at_rest(scene),
             clock: Clock::default(),
             scene_size: (scene.width, scene.height),
-            level: state.ui.level,
+            level: state.stage.ui.level,
             layout: SlideLayout::new(),
             theme: painter.theme,
             language: painter.words.code(),

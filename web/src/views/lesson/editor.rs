@@ -13,12 +13,12 @@ use engine::base::MachineId;
 use figures::{options::Selection, read::entry::content::short};
 use model::{
     state::{
-        State,
         demo::{
             DeckMsg,
             deck::{Deck, Slide},
         },
         msg::{LessonMsg, Msg},
+        stage::Stage,
         ui::level::Level,
     },
     text::Words,
@@ -42,11 +42,11 @@ struct EditorProps {
     on: Callback<Msg>,
 }
 
-pub fn editor(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let deck = state.lesson_session().and_then(|lesson| lesson.deck.clone());
-    let Some((deck, open)) = deck.zip(state.mode().slide) else { return Html::default() };
-    let members = Vec::from_iter(state.lab.timeline().world().machines().map(|it| it.id));
-    html! { <Editor {words} {deck} {open} {members} member={state.member()} {on} /> }
+pub fn editor(words: Words, stage: &Stage, on: &Callback<Msg>) -> Html {
+    let deck = stage.lesson_session().and_then(|lesson| lesson.deck.clone());
+    let Some((deck, open)) = deck.zip(stage.mode().slide) else { return Html::default() };
+    let members = Vec::from_iter(stage.lab.timeline().world().machines().map(|it| it.id));
+    html! { <Editor {words} {deck} {open} {members} member={stage.member()} {on} /> }
 }
 
 #[component]

@@ -1,7 +1,7 @@
 //! The views of a lesson, a challenge and a demo.
 //!
 //! `article` shows a whole lesson as one page. The same components are rendered to HTML for
-//! `dist/lessons/`, and once more for the printer. `web/model/src/state/lesson/article.rs` says how
+//! `dist/lessons/`, and once more for the printer. `web/model/src/state/article.rs` says how
 //! its figures work. Slides, iframes, challenges and references show one step at a time, in
 //! `panel`.
 

@@ -55,30 +55,30 @@ struct PanelProps {
 
 /// The open lesson, if there is one.
 pub fn panel(words: Words, state: &State, on: &Callback<Msg>) -> Html {
-    let Some(session) = state.lesson_session().cloned() else { return Html::default() };
+    let Some(session) = state.stage.lesson_session().cloned() else { return Html::default() };
     let term = state.library.term.clone();
     let status = TaskStatus::new(state, &session);
     let challenge = state.library.named(CHALLENGES).zip(session.challenge);
     let ladder = challenge.map(|(all, open)| Ladder::new(all, &state.library.progress, open));
     let narration = narration(words, state, &session);
-    let is_playing = session.phase() == Phase::BeforeTrouble && state.is_playing();
+    let is_playing = session.phase() == Phase::BeforeTrouble && state.stage.is_playing();
     let is_lecture = session.is_lecture();
-    let is_presented = state.ui.presenting && !state.is_embedded;
-    let request = if session.deck.is_some() { Quote::of_slide(state) } else { None };
-    html! { <Panel {words} {session} {term} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.hides_notes && is_lecture)} {request} {on} /> }
+    let is_presented = state.stage.ui.presenting && !state.stage.ui.is_embedded;
+    let request = if session.deck.is_some() { Quote::of_slide(&state.stage) } else { None };
+    html! { <Panel {words} {session} {term} {status} {ladder} {narration} {is_playing} {is_presented} has_text={!(state.stage.ui.hides_notes && is_lecture)} {request} {on} /> }
 }
 
 /// Returns the page's classes that depend on how far the open step has got, and whether each is set.
 pub fn classes(state: &State) -> Vec<(&'static str, bool)> {
-    let Some(session) = state.lesson_session() else { return Vec::new() };
+    let Some(session) = state.stage.lesson_session() else { return Vec::new() };
     let phase = session.phase();
-    let is_revealed = state.is_slide() && session.right_choice().is_some();
+    let is_revealed = state.stage.is_slide() && session.right_choice().is_some();
     vec![
         ("in-challenge", session.challenge.is_some()),
         ("won", phase == Phase::Solved),
         ("subtitled", is_stepping(state, session) || session.walked().is_some() || is_revealed),
         ("revealed", is_revealed),
-        ("recap", state.is_slide() && session.is_recap()),
+        ("recap", state.stage.is_slide() && session.is_recap()),
         // a question's answer shares the strip with a quote or an axis of time
         (
             "has-evidence",
@@ -219,12 +219,12 @@ fn challenge_text(
 
 /// The sentence and the strip around the picture in the editor, as the slide will have them.
 pub fn slide_frame(state: &State) -> Html {
-    let Some(session) = state.lesson_session() else { return Html::default() };
+    let Some(session) = state.stage.lesson_session() else { return Html::default() };
     let title = &session.step().title;
     html! {
         <div class="slide-frame" aria-hidden="true">
             <b class={title_class(title)}>{ title.clone() }</b>
-            { Quote::of_slide(state).as_ref().map(request_line) }
+            { Quote::of_slide(&state.stage).as_ref().map(request_line) }
         </div>
     }
 }
@@ -250,16 +250,16 @@ fn learned(words: Words, session: &LessonSession) -> Html {
 
 /// Returns true while a remote leads through a result.
 fn is_stepping(state: &State, session: &LessonSession) -> bool {
-    state.ui.presenting && session.is_stepwise() && session.phase() == Phase::ShowingResult
+    state.stage.ui.presenting && session.is_stepwise() && session.phase() == Phase::ShowingResult
 }
 
 /// Returns what stands in for a slide's title: its answer, or the step that a remote has gone to.
 fn narration(words: Words, state: &State, session: &LessonSession) -> Option<String> {
-    if let Some(right) = session.right_choice().filter(|_| state.is_slide()) {
+    if let Some(right) = session.right_choice().filter(|_| state.stage.is_slide()) {
         return Some(question::plain(&right.text));
     }
     if is_stepping(state, session) {
-        return Some(words.step_headline(state.lab.nearby_steps().current()));
+        return Some(words.step_headline(state.stage.lab.nearby_steps().current()));
     }
     let step = session.story_cursor.as_ref()?.story.steps.get(session.walked()?)?;
     Some(words.engine(&step.headline).to_string())

@@ -4,16 +4,16 @@ use crate::ui::prose::in_order;
 use engine::sim::timeline::Timeline;
 use model::{
     present::quote::Quote,
-    state::{State, lesson::session::LessonSession},
+    state::{lesson::session::LessonSession, stage::Stage},
     text::Words,
 };
 use yew::prelude::*;
 
 /// Their place is there before the result, so that the picture keeps its size.
-pub fn quotes(words: Words, state: &State) -> Option<Html> {
-    let session = state.lesson_session().filter(|it| it.has_quotes() && !state.ui.is_chosen)?;
-    let all = if session.is_at_rest(&state.lab) {
-        find(session, state.lab.timeline())
+pub fn quotes(words: Words, stage: &Stage) -> Option<Html> {
+    let session = stage.lesson_session().filter(|it| it.has_quotes() && !stage.ui.is_chosen)?;
+    let all = if session.is_at_rest(&stage.lab) {
+        find(session, stage.lab.timeline())
     } else {
         Vec::new()
     };

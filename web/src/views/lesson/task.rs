@@ -38,12 +38,12 @@ pub(super) struct TaskStatus {
 impl TaskStatus {
     pub fn new(state: &State, session: &LessonSession) -> TaskStatus {
         TaskStatus {
-            ticks: session.ticks(&state.lab),
-            setback: session.setback(&state.lab),
-            waits: state.waits_for_reader(),
-            is_replaying: session.is_replaying(&state.lab),
-            held_leader: state.lab.clock.held_leader(state.lab.timeline()),
-            moves: session.moves(state.lab.timeline()),
+            ticks: session.ticks(&state.stage.lab),
+            setback: session.setback(&state.stage.lab),
+            waits: state.stage.waits_for_reader(),
+            is_replaying: session.is_replaying(&state.stage.lab),
+            held_leader: state.stage.lab.clock.held_leader(state.stage.lab.timeline()),
+            moves: session.moves(state.stage.lab.timeline()),
             best: state.library.progress.solved.get(&session.address()).copied().flatten(),
         }
     }

@@ -6,17 +6,17 @@ use engine::base::Time;
 use figures::text::elapsed;
 use model::{
     present::time_axis::{Milestone, TimeAxis},
-    state::State,
+    state::stage::Stage,
     text::Words,
 };
 use yew::prelude::*;
 
 /// Its place is there before the result, so that the picture keeps its size.
-pub fn time_axis(words: Words, state: &State) -> Option<Html> {
-    let session = state.lesson_session().filter(|it| it.has_time_axis() && !state.ui.is_chosen)?;
+pub fn time_axis(words: Words, stage: &Stage) -> Option<Html> {
+    let session = stage.lesson_session().filter(|it| it.has_time_axis() && !stage.ui.is_chosen)?;
     let plan = session.answers.plan.filter(|_| session.answers.detour.is_none());
     let right = session.step().predict.as_ref()?.choices.iter().find(|it| it.right)?;
-    let Some(axis) = plan.and_then(|plan| TimeAxis::new(&state.lab, plan, &right.clause)) else {
+    let Some(axis) = plan.and_then(|plan| TimeAxis::new(&stage.lab, plan, &right.clause)) else {
         return Some(html! { <div class="elapsed" /> });
     };
 

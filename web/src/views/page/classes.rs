@@ -4,7 +4,7 @@
 use super::{composer, view::View};
 use crate::views::lesson;
 use model::state::{
-    mode::Narrator,
+    stage::mode::Narrator,
     ui::{level::Level, panes::Width},
 };
 use yew::prelude::*;

@@ -6,8 +6,8 @@ use crate::{
     views::{lesson, timeline},
 };
 use model::state::{
-    mode::Narrator,
-    msg::{GestureMsg, Msg},
+    msg::{GestureMsg, LessonMsg, Msg},
+    stage::mode::Narrator,
     ui::level::Level,
 };
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub(super) fn column(
     let text = match mode.narrator {
         Narrator::FreePlay | Narrator::Example => headline(view, level, on),
         Narrator::Lesson => lesson::panel(words, state, on),
-        Narrator::Editor => lesson::editor(words, state, on),
+        Narrator::Editor => lesson::editor(words, &state.stage, on),
         Narrator::Rehearsal => {
             view.rehearsal.iter().map(|it| rehearsal::headline(words, it)).collect()
         }
@@ -38,7 +38,7 @@ pub(super) fn column(
     html! {
         <div class="column">
             <div class="words">{ text }{ next::candidates(view, on) }{ behind_headline }</div>
-            if (mode.is_on_detour || mode.tells_action) && !state.is_embedded { { aside(view, on) } }
+            if (mode.is_on_detour || mode.tells_action) && !state.stage.ui.is_embedded { { aside(view, on) } }
             // it stays in the page, because its size is being watched
             <section class="client-card terminal" id={card.is_some().then_some("terminal")} hidden={card.is_none()}
                 aria-label={words.terminal.card}>{ card }</section>
@@ -48,7 +48,7 @@ pub(super) fn column(
                 <p class="skip-wait">{ timeline::skip(words, wait, on) }</p>
             }
             if has_suggestions(view, level) { { next::suggestions(view, on) } }
-            if state.offers_ways_to_begin() { { next::doors(view, on) } }
+            if state.stage.offers_ways_to_begin() { { next::doors(view, on) } }
             if let Some(open) = &view.example { { example::way_on(view, open, on) } }
         </div>
     }
@@ -59,7 +59,7 @@ fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     html! {
         <>
             { say::headline(view, level, on) }
-            if let Some(leader) = view.state.lab.clock.held_leader(view.state.lab.timeline()) {
+            if let Some(leader) = view.state.stage.lab.clock.held_leader(view.state.stage.lab.timeline()) {
                 { next::after_cut(view, leader, on) }
             } else if invites_play(view) && !level.offers.is_empty() {
                 { next::offers(view, &level.offers, on) }
@@ -74,7 +74,7 @@ fn invites_play(view: &View) -> bool {
 
 /// Returns true if the column ends with things to try. It doesn't while the headline has choices of its own.
 fn has_suggestions(view: &View, level: &LevelParts) -> bool {
-    let lab = &view.state.lab;
+    let lab = &view.state.stage.lab;
     let has_choices = lab.clock.held_leader(lab.timeline()).is_some()
         || !level.offers.is_empty()
         || view.figure_7().is_some();
@@ -93,9 +93,9 @@ fn below(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
         };
     }
 
-    let is_card_full =
-        state.lab.owed().len() > 1 || state.lab.terminals.scrollback.current(&[]).len() > 2;
-    let has_tips = mode.is_free_play() && !state.is_embedded && !mode.is_slide;
+    let is_card_full = state.stage.lab.owed().len() > 1
+        || state.stage.lab.terminals.scrollback.current(&[]).len() > 2;
+    let has_tips = mode.is_free_play() && !state.stage.ui.is_embedded && !mode.is_slide;
     let note = if has_tips && !is_card_full && mode.card.has_composer {
         composer::note(view)
     } else {
@@ -116,14 +116,14 @@ fn aside(view: &View, on: &Callback<Msg>) -> Html {
     let (text, mode) = (&view.words.play, view.mode);
     // a slide has no room for it, and in a task it could be the solution
     let has_shortcut = mode.tells_action && mode.is_on_detour && !view.ui.presenting;
-    let shortcut = if has_shortcut { view.claim.shortcut(&view.state.lab) } else { None };
+    let shortcut = if has_shortcut { view.claim.shortcut(&view.state.stage.lab) } else { None };
     html! {
         <section class={classes!("own-action", mode.is_on_detour.then_some("detour"))}
             aria-label={if mode.is_on_detour { text.detour } else { text.own_action }}>
             if mode.is_on_detour {
                 <p>
                     <b>{ text.detour }</b>{ " " }
-                    <button class="link" onclick={send(on, Msg::Gesture(GestureMsg::Return))}>{ text.back_to_step }</button>
+                    <button class="link" onclick={send(on, Msg::Lesson(LessonMsg::Return))}>{ text.back_to_step }</button>
                 </p>
             }
             if mode.tells_action { { say::in_brief(view, on) } }

@@ -10,12 +10,12 @@ use crate::{
 };
 use engine::lab::lesson::Step;
 use model::state::{
-    learn::{
-        LearnMsg,
-        example::{ExampleView, NextUp},
-    },
-    mode::NarrationMode,
+    learn::LearnMsg,
     msg::{LessonMsg, Msg},
+    stage::{
+        example::{ExampleView, NextUp},
+        mode::NarrationMode,
+    },
     story::stories::StandIn,
 };
 use yew::prelude::*;
@@ -83,13 +83,13 @@ pub(super) fn way_on(view: &View, open: &ExampleView, on: &Callback<Msg>) -> Htm
         NextUp::Step(msg) if **msg == Msg::Lesson(LessonMsg::Skip) => words.lesson.skip.into(),
         NextUp::Step(_) => words.story.next.into(),
         // a frame has nothing else to show
-        _ if state.is_embedded => return Html::default(),
+        _ if state.stage.ui.is_embedded => return Html::default(),
         NextUp::Example(next) => text.next_example(example_name(*words, &state.library, next)),
         NextUp::FirstLesson => text.first_lesson.into(),
         NextUp::Learn => text.all_topics.into(),
         NextUp::OwnRun => words.lesson.done_here.into(),
     };
-    let is_main = !state.is_playing() && !state.mode().invites_play();
+    let is_main = !state.stage.is_playing() && !state.stage.mode().invites_play();
     html! {
         <p class="turn example-turn">
             if let Some(narration) = view.mode.narration { { narration_buttons(view, narration, on) } }
@@ -105,7 +105,7 @@ fn narration_buttons(view: &View, narration: NarrationMode, on: &Callback<Msg>) 
     let bars = (0..narration.sentence_count)
         .map(|index| html! { <i class={classes!((index <= open).then_some("reached"))} /> });
     let has_ended = view.example.as_ref().is_some_and(|it| !matches!(it.next, NextUp::Step(_)));
-    let (name, sign) = if state.is_playing() {
+    let (name, sign) = if state.stage.is_playing() {
         (words.time.pause, icon::pause())
     } else {
         (words.time.play, icon::play())
@@ -114,7 +114,7 @@ fn narration_buttons(view: &View, narration: NarrationMode, on: &Callback<Msg>) 
         <>
             <span class="sentences" aria-hidden="true">{ for bars }</span>
             <button disabled={open == 0} onclick={send(on, Msg::Lesson(LessonMsg::Back))}>{ words.lesson.back }</button>
-            <button class="pause" aria-label={(!has_ended).then_some(name)} hidden={has_ended && state.is_embedded} onclick={send(on, Msg::Toggle)}>
+            <button class="pause" aria-label={(!has_ended).then_some(name)} hidden={has_ended && state.stage.ui.is_embedded} onclick={send(on, Msg::Toggle)}>
                 if has_ended { { words.lesson.to_play } } else { { sign } }
             </button>
         </>

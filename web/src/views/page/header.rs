@@ -73,7 +73,7 @@ pub(super) fn props(view: &View, on: &Callback<Msg>) -> HeaderProps {
         runs: view.runs.clone(),
         is_learning: view.ui.learn.is_some(),
         is_article: view.mode.is_article,
-        level: shown_level(view.state),
+        level: shown_level(&view.state.stage),
         on: on.clone(),
     }
 }

@@ -13,14 +13,14 @@
 //! # Presentation mode
 //!
 //! Whatever is presented becomes a slide: a lesson's step, an example, or free play. Only a narrow
-//! window, an iframe and *Learn* keep their usual layout (`State::is_slide`).
+//! window, an iframe and *Learn* keep their usual layout (`Stage::is_slide`).
 //!
 //! - `static/styles/presentation.css` scales the slide to the window. It has a sentence, a picture, and a
 //!   strip for a command or a question's answers. `static/styles/slide.css` adds the rules for a
 //!   lesson's step.
 //! - `web/model/src/present/last_command.rs` shortens the last command and its output for the
 //!   strip.
-//! - `web/model/src/state/lesson/detour.rs` handles a "what if" on a lesson's slide.
+//! - `web/model/src/state/stage/slide.rs` handles a "what if" on a lesson's slide.
 //! - `views/export/slide.rs` repeats the measures of a lesson's slide, so an exported file gets the
 //!   same scene.
 
@@ -95,8 +95,8 @@ pub fn draw(
             { column }
             { stage(view, places, level.stage, on) }
             <div class="under-stage">
-                { lesson::time_axis(words, view.state).unwrap_or_default() }
-                { lesson::quotes(words, view.state).unwrap_or_default() }
+                { lesson::time_axis(words, &view.state.stage).unwrap_or_default() }
+                { lesson::quotes(words, &view.state.stage).unwrap_or_default() }
                 if let Some(branches) = &view.branches { { timeline::tree(words, branches, on) } }
             </div>
             <div class="panes">
@@ -167,7 +167,7 @@ fn run_notices(view: &View, on: &Callback<Msg>) -> Html {
             if let Some(percent) = view.ui.export_percent { { export::progress(view.words, percent, on) } }
             if let Some(run) = view.offered { { notices::before(view, run, on) } }
             if let Some(live) = &view.live { { notices::live(view, live.as_deref(), on) } } else { { notices::recorded(view, on) } }
-            if view.state.is_arriving() && view.state.library.is_loading() {
+            if view.state.stage.is_navigating() && view.state.library.is_loading() {
                 <p class="loading-lessons">{ view.words.lesson.loading }</p>
             }
             if view.full { { notices::full(view, on) } }
@@ -185,7 +185,7 @@ fn stage(view: &View, places: &Places, picture: Html, on: &Callback<Msg>) -> Htm
             { picture::ring(view, places.canvas.clone(), ring, on) }
             if let Some(versions) = view.rehearsal.as_ref().filter(|_| is_ring) { { ladder(view.words, versions, on) } }
             { other }
-            if view.state.is_editing() && !matches!(view.ui.level, Level::Tool(_)) { { lesson::slide_frame(view.state) } }
+            if view.state.stage.is_editing() && !matches!(view.ui.level, Level::Tool(_)) { { lesson::slide_frame(view.state) } }
             { picture::overlays(view, on) }
         </div>
     }
@@ -195,13 +195,16 @@ fn transport(view: &View, on: &Callback<Msg>) -> Html {
     let View { words, state, ui, ref frame, .. } = *view;
     let story = if view.mode.plot.is_some() { view.mode.story } else { None };
     // their crowns stand for terms
-    let landmarks =
-        if model::present::stage::omitted(state).terms { &[] } else { state.lab.steps().all() };
+    let landmarks = if model::present::stage::omitted(&state.stage).terms {
+        &[]
+    } else {
+        state.stage.lab.steps().all()
+    };
     html! {
         <Transport {words} playback={view.playback} moment={frame.moment} head={frame.head} now={frame.now}
-            zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, state)} wait={view.wait()}
+            zoom={story.and_then(StoryCursor::moments)} trail={timeline::Trail::new(words, &state.stage)} wait={view.wait()}
             can_undo={view.can_undo()} ticks={timeline::ticks(landmarks, frame.head, ui.width)}
             shows_terminal={ui.shows_terminal()} width={ui.width} breakpoints={view.breakpoints.clone()}
-            way_out={state.is_embedded.then(embed::way_out)} {on} />
+            way_out={state.stage.ui.is_embedded.then(embed::way_out)} {on} />
     }
 }

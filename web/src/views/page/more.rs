@@ -51,7 +51,11 @@ impl MoreProps {
             has_table: has_table(state),
             is_table: ui.shows_table(),
             rules_holding: Property::ALL.len() - view.broken.len(),
-            keys: if has_keys { state.lab.composer.keys(state.lab.timeline()) } else { Vec::new() },
+            keys: if has_keys {
+                state.stage.lab.composer.keys(state.stage.lab.timeline())
+            } else {
+                Vec::new()
+            },
             options: ui.options.clone(),
             on: on.clone(),
         }
@@ -59,8 +63,8 @@ impl MoreProps {
 }
 
 fn has_table(state: &State) -> bool {
-    let Level::Tool(tool) = state.ui.level else { return true };
-    let question = state.lab.session.study.as_ref().map(|study| &study.question);
+    let Level::Tool(tool) = state.stage.ui.level else { return true };
+    let question = state.stage.lab.session.study.as_ref().map(|study| &study.question);
     tool == Tool::Metrics
         || tool == Tool::Odds && matches!(question, Some(Question::Decided { .. }))
 }

@@ -44,7 +44,8 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
             ))
         }
         _ if view.fresh => None,
-        _ => experiment::suggestion(&view.state.lab).map(|it| prepared(view, "experiment", it, on)),
+        _ => experiment::suggestion(&view.state.stage.lab)
+            .map(|it| prepared(view, "experiment", it, on)),
     };
 
     let mut links: Vec<Html> = shortcut.into_iter().chain(request).collect();
@@ -77,7 +78,7 @@ pub(super) fn offers(view: &View, offers: &[PreparedCommand], on: &Callback<Msg>
 /// The two ways on, while time holds after a leader was cut off.
 pub(super) fn after_cut(view: &View, leader: MachineId, on: &Callback<Msg>) -> Html {
     let text = &view.words.play;
-    let put = view.state.lab.composer.with_verb(Verb::Put).at_member(Some(leader));
+    let put = view.state.stage.lab.composer.with_verb(Verb::Put).at_member(Some(leader));
     html! {
         <div class="suggestions held">
             { link("experiment", text.write_at_cut_leader.into(), Msg::Gesture(GestureMsg::Send(put)), on) }
@@ -95,7 +96,7 @@ pub(super) fn candidates(view: &View, on: &Callback<Msg>) -> Html {
     let has_tried = !view.is_at_figure_7();
     let text = &view.words.rows;
     let name = if has_tried { text.another_candidate } else { text.choose_candidate };
-    let buttons = (1..=view.state.lab.timeline().scenario().members).map(MachineId).map(|member| {
+    let buttons = (1..=view.state.stage.lab.timeline().scenario().members).map(MachineId).map(|member| {
         let PreparedCommand { label, msg } = Shortcut::CampaignInFigure7(member).into();
         html! { <button aria-label={view.words.prepared(label)} onclick={send(on, msg)}>{ member.to_string() }</button> }
     });
@@ -110,12 +111,12 @@ pub(super) fn candidates(view: &View, on: &Callback<Msg>) -> Html {
 
 /// The start from a directory that was restored. The members of a live cluster belong to real programs.
 fn after_restore(view: &View, on: &Callback<Msg>) -> Option<Html> {
-    let lab = &view.state.lab;
+    let lab = &view.state.stage.lab;
     if lab.is_live() {
         return None;
     }
 
-    let start = start_from_backup(lab.timeline(), view.state.endpoint())?;
+    let start = start_from_backup(lab.timeline(), view.state.stage.prompt().endpoint())?;
     let (text, members) = (&view.words.disks, names(view.words.pictures(), &start.members));
     let label = if start.stops_others {
         text.stop_others_and_start(&members)
@@ -126,7 +127,7 @@ fn after_restore(view: &View, on: &Callback<Msg>) -> Option<Html> {
 }
 
 fn shortcut(view: &View, on: &Callback<Msg>) -> Option<Html> {
-    let lab = &view.state.lab;
+    let lab = &view.state.stage.lab;
     if let Some((member, _)) = lab.timeline().world().awaited() {
         let start = GestureMsg::Run(view.frame.sides.start(member));
         return Some(link(

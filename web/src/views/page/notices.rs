@@ -122,7 +122,7 @@ pub(super) fn live(view: &View, endpoints: Option<&str>, on: &Callback<Msg>) -> 
 /// Leads to the requests in a live cluster's recording.
 pub(super) fn recorded(view: &View, on: &Callback<Msg>) -> Html {
     html! {
-        if let Some(button) = show_requests(view, on).filter(|_| !view.state.is_embedded) {
+        if let Some(button) = show_requests(view, on).filter(|_| !view.state.stage.ui.is_embedded) {
             <div class="notice recorded"><span>{ view.words.page.live_recorded }</span>{ button }</div>
         }
     }

@@ -19,7 +19,7 @@ pub(super) fn ring(view: &View, canvas: NodeRef, ring: Html, on: &Callback<Msg>)
                 if is_shown { { menus::actions::bar(words, &view.frame, view.selection, on) } }
             </div>
             if let Some(twin) = view.twin.as_ref().filter(|_| is_shown && !view.mode.is_article) {
-                { twin::beside(words, twin, view.state, on) }
+                { twin::beside(words, twin, &view.state.stage, on) }
             }
         </>
     }
@@ -30,7 +30,7 @@ pub(super) fn overlays(view: &View, on: &Callback<Msg>) -> Html {
     html! {
         <>
             if let Some(it) = view.ui.pointed { { pointed::card(view, it, on) } }
-            if let Some(menu) = menus::member::menu(view.words, view.state, &view.frame, on) { { menu } }
+            if let Some(menu) = menus::member::menu(view.words, &view.state.stage, &view.frame, on) { { menu } }
         </>
     }
 }

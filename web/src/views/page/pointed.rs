@@ -29,7 +29,7 @@ use figures::{
 use model::{
     state::{
         lab::composer::Composer,
-        msg::{GestureMsg, Msg},
+        msg::{GestureMsg, Msg, StoryMsg},
         story::stories::StoryId,
         ui::level::Level,
     },
@@ -43,7 +43,7 @@ pub(super) fn card(
     on: &Callback<Msg>,
 ) -> Html {
     let words = view.words;
-    let timeline = view.state.lab.timeline();
+    let timeline = view.state.stage.lab.timeline();
     let world = timeline.world();
     let emit = |msg| send(on, Msg::Gesture(msg));
     let entry =
@@ -58,7 +58,7 @@ pub(super) fn card(
         Form::Lease => StoryId::Expiry,
     };
     let write = subject::write(world, subject).filter(|_| otherwise == StoryId::Put);
-    let story = GestureMsg::Story { write, otherwise };
+    let story = Msg::Story(StoryMsg::About { write, otherwise });
     let about = html! {
         <p class="about">
             <b>{ words.play.form(form) }</b>{ " " }{ facts(words, timeline, subject) }{ " " }
@@ -66,7 +66,7 @@ pub(super) fn card(
         </p>
     };
     if let (Form::Revision | Form::Change, Subject::Revision(revision)) = (form, subject) {
-        return revision_menu(view, revision, about, story, &on.reform(Msg::Gesture));
+        return revision_menu(view, revision, about, story, on);
     }
 
     html! {
@@ -75,21 +75,15 @@ pub(super) fn card(
             if let Some((name, command)) = action(words, world, subject) {
                 <button title={command.to_string()} data-verbatim="title" onclick={emit(GestureMsg::Run(vec![command.clone()]))}>{ name }</button>
             }
-            <button onclick={emit(story)}>{ words.play.story }</button>
+            <button onclick={send(on, story)}>{ words.play.story }</button>
             { icon::button(words.page.close, icon::cross(), emit(GestureMsg::Point(None))) }
         </div>
     }
 }
 
-fn revision_menu(
-    view: &View,
-    revision: i64,
-    about: Html,
-    story: GestureMsg,
-    on: &Callback<GestureMsg>,
-) -> Html {
+fn revision_menu(view: &View, revision: i64, about: Html, story: Msg, on: &Callback<Msg>) -> Html {
     let text = &view.words.play;
-    let lab = &view.state.lab;
+    let lab = &view.state.stage.lab;
     let mut composer = lab.composer.clone();
     // a member's dot or number belongs to one key, which may not be the card's
     let member = view.ui.pointed.and_then(|it| it.member);
@@ -102,7 +96,7 @@ fn revision_menu(
     let item = |label, verb, msg: fn(Composer) -> GestureMsg| {
         let request = composer.at_revision(verb, revision);
         let line = request.at_member(None).command(lab.timeline());
-        Item::new(on, label, msg(request)).hint(line)
+        Item::new(on, label, Msg::Gesture(msg(request))).hint(line)
     };
     let requests = vec![
         item(text.read_here, Verb::Get, GestureMsg::Send),
@@ -122,7 +116,7 @@ fn revision_menu(
         columns.map(|kind| format!(".middle [data-thing='{}']", Id { member, kind })).join(", ");
     html! {
         <Popover {anchor} label={view.words.stage.revision(revision)} {groups}
-            on_close={send(on, GestureMsg::Point(None))}>{ about }</Popover>
+            on_close={send(on, Msg::Gesture(GestureMsg::Point(None)))}>{ about }</Popover>
     }
 }
 

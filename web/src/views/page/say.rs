@@ -30,14 +30,15 @@ pub(super) enum Share {
 }
 
 pub(super) fn share(View { state, ui, mode, claim, frame, .. }: &View) -> Share {
-    let is_told = state.lab.told_step().is_some_and(|it| it.moment > 0);
+    let is_told = state.stage.lab.told_step().is_some_and(|it| it.moment > 0);
     let is_asked_for = ui.has_acted_here && !claim.is_calm() || is_told;
     let has_failed = claim.is_trouble()
         && claim.outcome.as_ref().is_some_and(|it| {
             matches!(it.report, Report::Impossible(_) | Report::Failed(_) | Report::Waiting(_))
         });
-    let is_down =
-        || state.member().and_then(|id| frame.member(id)).is_some_and(|it| it.revision.is_none());
+    let is_down = || {
+        state.stage.member().and_then(|id| frame.member(id)).is_some_and(|it| it.revision.is_none())
+    };
     match ui.level {
         Level::Cluster => Share::Whole,
         Level::Rows | Level::Terms | Level::Lanes | Level::Member if mode.story.is_some() => {
@@ -54,7 +55,7 @@ pub(super) fn share(View { state, ui, mode, claim, frame, .. }: &View) -> Share 
         // what has gone well is in the close-up's own answer, which a load would change too often
         Level::Part(_)
             if is_told
-                || is_asked_for && (has_failed || has_load(state.lab.timeline().world())) =>
+                || is_asked_for && (has_failed || has_load(state.stage.lab.timeline().world())) =>
         {
             Share::Whole
         }
@@ -92,7 +93,7 @@ pub(super) fn headline(view: &View, level: &LevelParts, on: &Callback<Msg>) -> H
 
 /// There's only time for the longer sentence at the outcome, or in a pause.
 fn is_passing(view: &View) -> bool {
-    view.claim.step.is_some() && view.state.lab.clock.playback.motion() != Motion::Usual
+    view.claim.step.is_some() && view.state.stage.lab.clock.playback.motion() != Motion::Usual
 }
 
 /// The claim as one paragraph, beside a lesson's text.
@@ -118,7 +119,7 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     if is_answer_after_repair(view) {
         title = format!("{} {title}", view.words.change.title(ChangeKind::Healed, "", ""));
     }
-    let lab = &view.state.lab;
+    let lab = &view.state.stage.lab;
     let reason = if lab.clock.held_leader(lab.timeline()).is_some() {
         view.words.play.held.into()
     } else if is_passing(view) {
@@ -153,7 +154,7 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
 fn is_answer_after_repair(View { state, mode, claim, .. }: &View) -> bool {
     let is_answer =
         claim.outcome.as_ref().is_some_and(|it| matches!(it.report, Report::Answered(_)));
-    let last_action = recent_acts(state.lab.timeline()).next().map(|act| &act.action);
+    let last_action = recent_acts(state.stage.lab.timeline()).next().map(|act| &act.action);
     mode.is_slide && claim.step.is_none() && is_answer && matches!(last_action, Some(Action::Heal))
 }
 

@@ -7,9 +7,8 @@ use crate::ui::{
 };
 use model::{
     state::{
-        export::ExportMsg,
-        mode::Narrator,
-        msg::Msg,
+        msg::{ExportMsg, Msg},
+        stage::mode::Narrator,
         ui::{Dialog, level::Level},
     },
     text::Words,
@@ -36,7 +35,7 @@ impl ShareProps {
             is_demo: mode.demo.is_some(),
             is_editing: mode.narrator == Narrator::Editor,
             has_picture: !ui.shows_table() && !matches!(ui.level, Level::Tool(_)),
-            has_steps: state.can_export_steps(),
+            has_steps: state.stage.can_export_steps(),
             on: on.clone(),
         }
     }

@@ -30,7 +30,7 @@ pub(super) fn of_stage(view: &View, subjects: Vec<Subject>, mut painter: FigureP
     let mut pacer = Pacer::default();
     pacer.subjects = subjects;
     let Playing { scene, .. } =
-        pacer.show_on(Screen::PAPER, words, Slide::scene(&mut painter, state), state);
+        pacer.show_on(Screen::PAPER, words, Slide::scene(&mut painter, state), &state.stage);
     Slide::new(&painter, state, caption, &scene)
 }
 
@@ -45,7 +45,7 @@ fn caption(view: &View, painter: &mut FigurePainter) -> SlideCaption {
         let Sentences { title, reason } = say::sentences(view);
         return SlideCaption::from_sentences(&title, &reason);
     }
-    match ui.level.part().and_then(|part| painter.close_up(state, part, Slide::room())) {
+    match ui.level.part().and_then(|part| painter.close_up(&state.stage, part, Slide::room())) {
         // its second sentence may ask you to drag something
         Some(close_up) => SlideCaption { title: close_up.answer, detail: String::new() },
         None => SlideCaption::of_step(words, state),
@@ -60,11 +60,11 @@ fn two_rings(
     if ui.level != Level::Cluster {
         return None;
     }
-    let (twin, run) = twin.as_ref().zip(state.lab.session.twin.as_ref())?;
+    let (twin, run) = twin.as_ref().zip(state.stage.lab.session.twin.as_ref())?;
     let (width, height) = Slide::room();
     let half = Rect::from_size((width - painter.theme.margin) / 2, height);
 
-    let mut yours = painter.members(state, half.size());
+    let mut yours = painter.members(&state.stage, half.size());
     let mut other = other_ring(
         &run.timeline,
         &twin.frame,

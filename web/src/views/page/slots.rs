@@ -45,8 +45,11 @@ use model::{
     state::{
         State,
         lab::{Lab, composer::requests},
-        mode::{CardMode, Narrator},
         msg::{GestureMsg, Msg},
+        stage::{
+            Stage,
+            mode::{CardMode, Narrator},
+        },
         ui::{
             level::{Level, Tab, Tool},
             options::Options,
@@ -117,10 +120,12 @@ impl Slots {
         Slots {
             requests: requests.clone(),
             list_requests: Callback::from(move |page| {
-                let lab = &listed.borrow().lab;
+                let lab = &listed.borrow().stage.lab;
                 requests.borrow_mut().of_lab(lab).list(lab.timeline(), page)
             }),
-            complete: Callback::from(move |line: String| completion(&state.borrow().lab, &line)),
+            complete: Callback::from(move |line: String| {
+                completion(&state.borrow().stage.lab, &line)
+            }),
             go: on.reform(Msg::InspectAt),
             on: on.clone(),
             read: RefCell::default(),
@@ -142,13 +147,14 @@ impl Slots {
 
     /// The releases and the next step, during a rehearsal.
     pub fn rehearsal(&self, state: &State) -> Option<Rc<VersionsView>> {
-        let (lab, is_shown) = (&state.lab, state.mode().narrator == Narrator::Rehearsal);
+        let (lab, is_shown) =
+            (&state.stage.lab, state.stage.mode().narrator == Narrator::Rehearsal);
         is_shown.then(|| self.read(lab).versions.view(lab.timeline()))
     }
 
     /// Returns how many requests of real programs there are to list. A lesson shows its own in the terminal.
     pub fn request_count(&self, state: &State) -> usize {
-        let (lab, mode) = (&state.lab, state.mode());
+        let (lab, mode) = (&state.stage.lab, state.stage.mode());
         if mode.file.is_some() || mode.has_text() {
             return 0;
         }
@@ -156,7 +162,7 @@ impl Slots {
     }
 
     fn terminals(&self, view: &View) -> TerminalsProps {
-        let lab = &view.state.lab;
+        let lab = &view.state.stage.lab;
         TerminalsProps {
             words: view.words,
             open: lab.terminals.open.clone(),
@@ -176,8 +182,8 @@ impl Slots {
         let advised = if has_composer { None } else { advised };
         let card = CardProps {
             terminals: self.terminals(view),
-            suggestion: state.suggestion(advised.clone()),
-            quoted: if is_quoting { story::command(state) } else { None },
+            suggestion: state.stage.prompt().suggestion(advised.clone()),
+            quoted: if is_quoting { story::command(&state.stage) } else { None },
             advised,
             draft: ui.draft.clone(),
             shows_answers: has_answers,
@@ -189,7 +195,7 @@ impl Slots {
             return PageParts { card: Some(html! { <Card ..card /> }), terminal: Html::default() };
         }
 
-        let lab = &state.lab;
+        let lab = &state.stage.lab;
         let terminal = html! {
             <div class="terminal-place">
                 <Terminals ..card />
@@ -252,13 +258,19 @@ impl Slots {
 
     /// The ring, the rows, the lanes or a member.
     fn members(&self, View { words, state, frame, .. }: &View) -> Html {
-        if state.ui.level == Level::Lanes {
-            return lanes::stage(*words, state, frame, &mut self.pacer.borrow_mut(), &self.on);
+        if state.stage.ui.level == Level::Lanes {
+            return lanes::stage(
+                *words,
+                &state.stage,
+                frame,
+                &mut self.pacer.borrow_mut(),
+                &self.on,
+            );
         }
-        let draw = if state.ui.level == Level::Cluster { stage::ring } else { stage::stage };
+        let draw = if state.stage.ui.level == Level::Cluster { stage::ring } else { stage::stage };
         draw(
             *words,
-            state,
+            &state.stage,
             frame,
             &mut self.disks.borrow_mut(),
             &mut self.pacer.borrow_mut(),
@@ -268,33 +280,40 @@ impl Slots {
 
     fn story(&self, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
-        parts.headline = story::headline(words, state, &self.on);
+        parts.headline = story::headline(words, &state.stage, &self.on);
         // a lesson's own buttons lead through the story that it tells
         if let Some(open) = view.mode.story
             && !view.mode.step.leads_story
         {
-            parts.column = story::details(words, state, open, &self.on);
+            parts.column = story::details(words, &state.stage, open, &self.on);
         }
     }
 
     /// A close-up: its picture or its tables, its answer, and what to try.
     fn close_up(&self, part: Part, view: &View, parts: &mut LevelParts) {
         let View { words, state, .. } = *view;
-        let State { lab, ui, .. } = state;
-        let Some(member) = state.member().and_then(|id| view.frame.member(id)) else { return };
+        let Stage { lab, ui, .. } = &state.stage;
+        let Some(member) = state.stage.member().and_then(|id| view.frame.member(id)) else {
+            return;
+        };
 
         let (timeline, disks) = (lab.timeline(), &mut self.disks.borrow_mut());
-        let omitted = present::stage::omitted(state);
+        let omitted = present::stage::omitted(&state.stage);
         let heading = match view.mode.has_text() {
             true if view.mode.is_figure && omitted.details => Heading::None,
             true => Heading::Answer,
             false => Heading::Tabs,
         };
         let (size, percent) = inside::view::room(ui.stage.size(), heading);
-        let figure = present::stage::figure(state);
-        let options =
-            &present::stage::options(words.pictures(), measure::theme(), state, &figure, ui.stage);
-        let drawn = inside::close_up(state, &view.frame, part, size, options, disks);
+        let figure = present::stage::figure(&state.stage);
+        let options = &present::stage::options(
+            words.pictures(),
+            measure::theme(),
+            &state.stage,
+            &figure,
+            ui.stage,
+        );
+        let drawn = inside::close_up(&state.stage, &view.frame, part, size, options, disks);
         let Some((mut close_up, machine)) = drawn.zip(timeline.world().machine(member.id)) else {
             return;
         };
@@ -309,10 +328,10 @@ impl Slots {
             member,
             omitted,
             has_txn: matches!(requests(timeline).next(), Some(Request::Txn(_)))
-                || state.verb() == Verb::Txn,
+                || state.stage.prompt().verb() == Verb::Txn,
             percent,
             heading,
-            playing: pacer.show(words, std::mem::take(&mut close_up.scene), state),
+            playing: pacer.show(words, std::mem::take(&mut close_up.scene), &state.stage),
             previous: pacer.previous.clone(),
             choose: self.on.reform(move |choice| Msg::Gesture(GestureMsg::Choose(part, choice))),
         };
@@ -333,18 +352,18 @@ impl Slots {
     /// The picture of programs, its answer, and the ways to start one.
     fn programs(&self, view: &View, parts: &mut LevelParts) {
         let View { words, state, mode, .. } = *view;
-        let (width, height) = state.ui.stage.size();
+        let (width, height) = state.stage.ui.stage.size();
         if width == 0 {
             return;
         }
         let options = present::stage::options(
             words.pictures(),
             measure::theme(),
-            state,
-            &present::stage::figure(state),
-            state.ui.stage,
+            &state.stage,
+            &present::stage::figure(&state.stage),
+            state.stage.ui.stage,
         );
-        let world = state.lab.timeline().world();
+        let world = state.stage.lab.timeline().world();
         let has_offers = mode.invites_play() && !mode.step.has_task;
         // a figure has no room for the code, so there it follows the offers
         let has_code = has_offers && !mode.is_figure && !insight::programs::all(world).is_empty();
@@ -354,7 +373,7 @@ impl Slots {
         );
         let Some(picture) = programs::picture(
             words,
-            state,
+            &state.stage,
             &view.frame,
             size,
             &options,
@@ -377,13 +396,19 @@ impl Slots {
             parts.column = html! { <>{ offers }{ code(mode.is_figure) }</> };
         }
         let code = code(has_code);
-        parts.stage =
-            programs::stage(words, state, picture, code, &mut self.pacer.borrow_mut(), &self.on);
+        parts.stage = programs::stage(
+            words,
+            &state.stage,
+            picture,
+            code,
+            &mut self.pacer.borrow_mut(),
+            &self.on,
+        );
     }
 
     /// The picture above the History panel.
     fn history(&self, view: &View) -> Html {
-        let State { lab, ui, .. } = view.state;
+        let Stage { lab, ui, .. } = &view.state.stage;
         let width = (ui.stage.width as i32 - AXIS_MARGIN).max(240);
         let operations = self.read(lab).history.view(lab.timeline(), &ui.options.history_key);
         history::figure(view.words, operations, (width, ui.stage.height as i32 * 2 / 3), &self.on)
@@ -392,8 +417,8 @@ impl Slots {
     /// The tool, and Why.
     fn panels(&self, view: &View) -> Option<LevelParts> {
         let View { words, because, ref frame, .. } = *view;
-        let State { lab, ui, .. } = view.state;
-        let member = frame.member(view.state.member()?)?;
+        let Stage { lab, ui, .. } = &view.state.stage;
+        let member = frame.member(view.state.stage.member()?)?;
         let (timeline, steps, study) =
             (lab.timeline(), lab.steps().all(), lab.session.study.as_ref());
         drop(self.read(lab)); // forgets what was read from another recording

@@ -19,7 +19,7 @@ use figures::{options::Options, read::disks::Disks, text::Span};
 use model::{
     explain,
     present::branches::TwinView,
-    state::{State, msg::Msg},
+    state::{msg::Msg, stage::Stage},
     text::Words,
 };
 use yew::prelude::*;
@@ -27,7 +27,7 @@ use yew::prelude::*;
 pub(super) fn beside(
     words: Words,
     twin: &TwinView,
-    State { lab, ui, .. }: &State,
+    Stage { lab, ui, .. }: &Stage,
     on: &Callback<Msg>,
 ) -> Html {
     let text = &words.what_if;

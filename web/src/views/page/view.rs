@@ -18,8 +18,7 @@ use model::{
     state::{
         State,
         lab::clock::{playback::Playback, wait::Wait},
-        learn::example::ExampleView,
-        mode::PageMode,
+        stage::{example::ExampleView, mode::PageMode},
         storage::runs::EarlierRun,
         ui::{UiState, level::Level, panes::Width},
     },
@@ -83,7 +82,7 @@ pub struct View<'a> {
 impl View<'_> {
     /// Returns true if there's an action to undo. Those that set up a task have to stay.
     pub(super) fn can_undo(&self) -> bool {
-        let lab = &self.state.lab;
+        let lab = &self.state.stage.lab;
         let since = if self.mode.is_on_detour { 0 } else { self.mode.scene_set_at };
         self.mode.handles == Some(HandleVisibility::Shown)
             && !lab.is_live()
@@ -92,22 +91,23 @@ impl View<'_> {
 
     /// Returns the moment at which the logs are those of the Raft paper's Figure 7, if the picture has those logs.
     pub(super) fn figure_7(&self) -> Option<MomentId> {
-        if self.ui.level == Level::Terms { self.state.lab.figure_7() } else { None }
+        if self.ui.level == Level::Terms { self.state.stage.lab.figure_7() } else { None }
     }
 
     /// Returns true until a candidate is chosen there.
     pub(super) fn is_at_figure_7(&self) -> bool {
-        self.figure_7() == Some(self.state.lab.nearby_steps().current().moment)
+        self.figure_7() == Some(self.state.stage.lab.nearby_steps().current().moment)
     }
 
     /// Returns true if the card is the terminal. A narrow frame has no room for that.
     pub(crate) fn has_large_card(&self) -> bool {
-        self.ui.shows_terminal() && !(self.state.is_embedded && self.ui.width == Width::Narrow)
+        self.ui.shows_terminal()
+            && !(self.state.stage.ui.is_embedded && self.ui.width == Width::Narrow)
     }
 
     /// Returns what the visitor is waiting for, if the clock is theirs to skip.
     pub(super) fn wait(&self) -> Option<Wait> {
-        let lab = &self.state.lab;
+        let lab = &self.state.stage.lab;
         if !self.mode.can_skip_waits || lab.is_live() || lab.timeline().in_the_past() {
             return None;
         }

@@ -16,8 +16,8 @@ use figures::{
 use model::{
     present::{headline::Subject, highlight::Highlight},
     state::{
-        State,
         lab::Lab,
+        stage::Stage,
         ui::{Viewpoint, level::Level},
     },
     text::Words,
@@ -142,8 +142,8 @@ impl Place {
 
 impl Pacer {
     /// Takes the next scene. One that hasn't changed keeps its pace, so that a step plays to its end.
-    pub fn show(&mut self, words: Words, scene: Scene, state: &State) -> Playing {
-        self.show_on(Screen::of_page(), words, scene, state)
+    pub fn show(&mut self, words: Words, scene: Scene, stage: &Stage) -> Playing {
+        self.show_on(Screen::of_page(), words, scene, stage)
     }
 
     pub fn show_on(
@@ -151,14 +151,14 @@ impl Pacer {
         screen: Screen,
         words: Words,
         mut scene: Scene,
-        state: &State,
+        stage: &Stage,
     ) -> Playing {
-        let (State { lab, ui, .. }, mode) = (state, state.mode());
-        if let Some(highlight) = Highlight::on_stage(state) {
+        let (Stage { lab, ui, .. }, mode) = (stage, stage.mode());
+        if let Some(highlight) = Highlight::on_stage(stage) {
             spotlight::add(words, &mut scene, &highlight, lab.timeline().world());
         }
         spotlight::mark(words, &mut scene, &self.subjects, lab.timeline().world());
-        let omitted = model::present::stage::omitted(state);
+        let omitted = model::present::stage::omitted(stage);
         scene.recolor_terms(|term| omitted.color_of(term));
         // in the lanes, a message's place is its time
         if matches!(ui.level, Level::Cluster | Level::Rows | Level::Member)

@@ -4,8 +4,8 @@ use crate::ui::{icon, send, translatable};
 use account::steps::{Rank, Step, StepKind};
 use model::{
     state::{
-        State,
         msg::{Msg, StoryMsg},
+        stage::Stage,
     },
     text::Words,
 };
@@ -34,9 +34,9 @@ struct Crumb {
 
 impl Trail {
     /// Returns the steps of the open story, or else those of the action at the playhead.
-    pub fn new(words: Words, state: &State) -> Trail {
-        if let Some(open) = state.mode().story
-            && state.shows_story()
+    pub fn new(words: Words, stage: &Stage) -> Trail {
+        if let Some(open) = stage.mode().story
+            && stage.shows_story()
         {
             let crumbs = open.story.steps.iter().enumerate().map(|(at, step)| Crumb {
                 title: words.title(step).replace('`', ""),
@@ -44,7 +44,7 @@ impl Trail {
                 msg: Msg::Story(StoryMsg::Go(at)),
             });
             // in a lesson, a later step may be the answer to a question
-            let shown = if state.mode().step.is_open { open.done } else { usize::MAX };
+            let shown = if stage.mode().step.is_open { open.done } else { usize::MAX };
             return Trail {
                 crumbs: crumbs.take(shown).collect(),
                 current: open.done.saturating_sub(1),
@@ -53,17 +53,17 @@ impl Trail {
             };
         }
 
-        let (lab, cursor) = (&state.lab, state.lab.timeline().cursor());
+        let (lab, cursor) = (&stage.lab, stage.lab.timeline().cursor());
         let began = lab.steps().of_action(cursor)[0].moment;
         let past = lab.nearby_steps().earlier().take_while(|step| step.moment >= began);
-        let omitted = model::present::stage::omitted(state);
+        let omitted = model::present::stage::omitted(stage);
         let is_plain =
             |step: &Step| omitted.indexes && matches!(step.kind, StepKind::Appended { .. });
         let is_named = |step: &&Step| is_plain(step) || !omitted.hides(&step.kind);
         let mut steps = Vec::from_iter(past.filter(is_named).take(MAX_STEPS));
         steps.reverse();
         let done = steps.len();
-        if !state.mode().step.hides_outcome {
+        if !stage.mode().step.hides_outcome {
             steps.extend(
                 lab.nearby_steps()
                     .later()

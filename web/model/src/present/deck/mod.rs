@@ -7,14 +7,14 @@ pub use wait::Waited;
 
 use super::headline::{self, Claim, Headline, HeadlineCache, Report, explanation::Explanation};
 use crate::state::{
-    State,
     demo::{
         Addition, DeckMsg,
         deck::{Deck, Position, Slide},
     },
     lab::{Lab, stand_ins::StandIns},
     lesson::clip::MARGIN,
-    msg::{GestureMsg, Msg},
+    msg::{LessonMsg, Msg},
+    stage::Stage,
     ui::{Viewpoint, level::Level, notice::Noticed},
 };
 use account::{
@@ -51,23 +51,23 @@ pub enum Subject<'a> {
 /// # Errors
 /// The run began with the visitor's own files, or a lesson has no room for it.
 pub fn of_run(
-    state: &mut State,
+    stage: &mut Stage,
     title: &str,
     caption: impl Fn(Subject) -> String,
 ) -> Result<Deck, Noticed> {
-    if state.lab.timeline().has_files() {
+    if stage.lab.timeline().has_files() {
         return Err(Noticed::DemoHasFiles);
     }
     // the way to the outcome isn't a wait of the teacher's
-    let waited_until = (state.lab.timeline().now(), state.lab.timeline().end());
-    if !state.lab.timeline().in_the_past() {
-        state.lab.run_to_outcome();
+    let waited_until = (stage.lab.timeline().now(), stage.lab.timeline().end());
+    if !stage.lab.timeline().in_the_past() {
+        stage.lab.run_to_outcome();
     }
 
-    let run = state.lab.timeline();
-    let steps = told_steps(&state.lab)?;
-    let mut lab = copy_of(&state.lab);
-    let slides = slides_of(state, &steps, &mut lab, &caption);
+    let run = stage.lab.timeline();
+    let steps = told_steps(&stage.lab)?;
+    let mut lab = copy_of(&stage.lab);
+    let slides = slides_of(stage, &steps, &mut lab, &caption);
     let mut slides = wait::offer(&mut lab, &steps, slides, waited_until, &caption);
 
     // what was undone is still in the recording, and would happen before the next slide
@@ -81,7 +81,7 @@ pub fn of_run(
         last.is_shown = true;
     }
 
-    let mut stand_ins = StandIns::new(run, &state.public_commands());
+    let mut stand_ins = StandIns::new(run, &stage.guide.public_commands());
     stand_ins.write(run);
     for slide in &mut slides {
         slide.caption = stand_ins.hide_in_output(&slide.caption);
@@ -97,24 +97,24 @@ pub fn of_run(
 /// Returns the open demo with one more slide, which plays the time from `start` to the playhead.
 /// The steps in that time are folded into it.
 fn with_wait(
-    state: &State,
+    stage: &Stage,
     mut deck: Deck,
     start: Position,
     caption: &dyn Fn(Subject) -> String,
 ) -> Result<Deck, Noticed> {
-    let run = state.lab.timeline();
+    let run = stage.lab.timeline();
     if run.is_full() {
         return Err(Noticed::DemoTooLong);
     }
 
     let end = (run.cursor(), run.now());
-    let mut steps = told_steps(&state.lab)?;
+    let mut steps = told_steps(&stage.lab)?;
     steps.retain(|step| step.moment > start.0 && step.moment <= end.0);
-    let mut lab = copy_of(&state.lab);
-    let mut wait = wait::slide(&mut lab, start.1, end, viewpoint_of(state), caption);
+    let mut lab = copy_of(&stage.lab);
+    let mut wait = wait::slide(&mut lab, start.1, end, viewpoint_of(stage), caption);
     wait.is_shown = true;
 
-    for mut slide in slides_of(state, &steps, &mut lab, caption) {
+    for mut slide in slides_of(stage, &steps, &mut lab, caption) {
         // an expiry or an election says more than the time that has passed
         if slide.is_shown {
             wait.caption.clone_from(&slide.caption);
@@ -142,22 +142,22 @@ fn copy_of(original: &Lab) -> Lab {
 }
 
 /// Returns the view of a new slide.
-fn viewpoint_of(state: &State) -> Viewpoint {
+fn viewpoint_of(stage: &Stage) -> Viewpoint {
     let level =
-        if matches!(state.ui.level, Level::Tool(_)) { state.ui.overview } else { state.ui.level };
+        if matches!(stage.ui.level, Level::Tool(_)) { stage.ui.overview } else { stage.ui.level };
     // a slide that's added in the editor opens the member that it's about, unless you've chosen one
-    let member = if state.is_editing() { state.ui.member } else { state.member() };
+    let member = if stage.is_editing() { stage.ui.member } else { stage.member() };
     Viewpoint { level, member: member.filter(|_| level.has_member()) }
 }
 
 /// Returns a slide for each step. Those that are an outcome are ticked.
 fn slides_of(
-    state: &State,
+    stage: &Stage,
     steps: &[&Step],
     lab: &mut Lab,
     caption: &dyn Fn(Subject) -> String,
 ) -> Vec<Slide> {
-    let (run, viewpoint) = (state.lab.timeline(), viewpoint_of(state));
+    let (run, viewpoint) = (stage.lab.timeline(), viewpoint_of(stage));
     let cache = HeadlineCache::default();
     let mut acts = run.acts().iter().peekable();
     let mut slides: Vec<Slide> = Vec::new();
@@ -204,27 +204,27 @@ fn slides_of(
 }
 
 /// Returns the message that adds to the open demo what has happened after its last slide.
-pub fn extension(state: &mut State, caption: impl Fn(Subject) -> String) -> Option<Msg> {
-    let longer = match state.demo_addition()? {
+pub fn extension(stage: &mut Stage, caption: impl Fn(Subject) -> String) -> Option<Msg> {
+    let longer = match stage.demo_addition()? {
         Addition::Wait(start) => {
-            with_wait(state, Deck::clone(state.guide.deck()?), start, &caption)
+            with_wait(stage, Deck::clone(stage.guide.deck()?), start, &caption)
         }
         Addition::Steps => {
             // that leaves time to write at a leader that is cut off
-            let newest = state.lab.timeline().acts().last();
-            let since = state.guide.session()?.answers.since;
+            let newest = stage.lab.timeline().acts().last();
+            let since = stage.guide.session()?.answers.since;
             if newest.is_some_and(|act| act.moment > since && act.action.request().is_none()) {
-                state.lab.hold_after_cut();
+                stage.lab.hold_after_cut();
             }
-            of_run(state, "", caption)
+            of_run(stage, "", caption)
         }
     };
 
     Some(match longer {
         Ok(deck) => Msg::Deck(DeckMsg::Extended(Rc::new(deck))),
         Err(why) => {
-            state.ui.warn(why);
-            Msg::Gesture(GestureMsg::Return)
+            stage.ui.warn(why);
+            Msg::Lesson(LessonMsg::Return)
         }
     })
 }

@@ -2,9 +2,9 @@
 
 use super::CONTROLS;
 use crate::state::{
+    article::Quote,
     lab::terminal::scrollback::Found,
     learn::{LearnMsg, topics::Example},
-    lesson::article::Quote,
     msg::{LessonMsg, Msg},
     story::stories::StoryId,
 };

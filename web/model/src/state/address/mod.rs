@@ -1,11 +1,8 @@
 //! The part of the page's URL after `#`. It names a [`Place`]. A shared link also carries a run,
 //! and may carry a lesson. `docs/embedding.md` lists its parts.
 
-pub(super) mod bar;
-mod embed;
 pub mod lesson_file;
 pub mod link;
-pub(super) mod open;
 mod place;
 pub mod repair;
 

@@ -2,5 +2,17 @@
 
 mod command;
 mod gesture;
-mod prompt;
-mod remote;
+pub(super) mod remote;
+
+use super::stage::Stage;
+
+/// Carries out the visitor's commands and gestures. It can only change the stage.
+pub struct Input<'a> {
+    stage: &'a mut Stage,
+}
+
+impl Input<'_> {
+    pub fn new(stage: &mut Stage) -> Input<'_> {
+        Input { stage }
+    }
+}

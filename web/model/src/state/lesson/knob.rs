@@ -1,7 +1,6 @@
 //! A figure's knob. Each position is a run of its own, from a cluster that's only built once.
 
 use super::session::LessonSession;
-use crate::state::{State, guide::Guide};
 use engine::{
     lab::lesson::{
         knob::{Knob, Position},
@@ -44,22 +43,5 @@ impl LessonSession {
         let began = if continues { start.cursor() } else { 0 };
         self.knob_start = Some(start);
         Some((run, began))
-    }
-}
-
-impl State {
-    /// Shows the outcome of the position with this index, or of the one at which the knob opens.
-    pub(crate) fn turn_knob(&mut self, position: Option<usize>) {
-        let Some(session) = self.guide.session().filter(|it| it.knob().is_some()) else { return };
-        if session.is_taken_over() {
-            self.start_step_again();
-        }
-
-        let Guide::Lesson { session, .. } = &mut self.guide else { return };
-        let before = session.position_index();
-        session.answers.position = position;
-        if session.position_index() != before {
-            session.set_up(&mut self.lab);
-        }
     }
 }

@@ -6,12 +6,11 @@ use super::{
     clip::Clip,
     question::{Plan, play_next_step},
     shot::seek_first,
-    tour::TourDue,
 };
 use crate::state::{
     demo::deck::Deck,
     lab::{Excerpt, Lab, clock::pace::Cue},
-    story::cursor::{StoryCursor, newest_request},
+    story::cursor::{PlayStart, StoryCursor, newest_request},
     ui::{UiState, Why, level::Level, panes::TerminalPane},
 };
 use account::survey::has_story;
@@ -61,8 +60,6 @@ pub struct LessonSession {
     /// A presentation and a frame only show the text on request.
     pub shows_text: bool,
     pub story_cursor: Option<StoryCursor>,
-    /// The figure of the modules is going through that story.
-    pub(crate) tour_due: Option<TourDue>,
     /// The reader has done something since the step was last stored.
     pub is_changed: bool,
     /// The stamp of the stored work that this continues.
@@ -167,7 +164,6 @@ impl LessonSession {
             answers: Answers { waits, ..Answers::default() },
             shows_text: false,
             story_cursor: None,
-            tour_due: None,
             is_changed: false,
             stamp: None,
             is_linked: false,
@@ -388,7 +384,7 @@ impl LessonSession {
         self.answers.began =
             Some(if has_own_scene { self.news_start(lab, began) } else { self.answers.since });
         self.open_story(lab);
-        self.begin_tour(lab, TourDue::AfterStep);
+        self.begin_tour(lab, PlayStart::AfterRest);
     }
 
     /// Returns the moment after which the picture has the answers of a scene that `began` at a moment. A lecture's question only
@@ -464,8 +460,7 @@ impl LessonSession {
             self.replay_outcome(lab);
         }
         self.story_cursor = story.map(|(story, _)| StoryCursor::new(story, lab));
-        self.tour_due = None;
-        self.begin_tour(lab, TourDue::Now);
+        self.begin_tour(lab, PlayStart::Now);
         self.show(ui);
     }
 
@@ -588,7 +583,7 @@ impl LessonSession {
         let cursor = lab.timeline().cursor();
         let head = lab.timeline().head();
         // a tour may have more steps in its last moment
-        let is_touring = self.tour_due.is_some();
+        let is_touring = lab.clock.has_beats();
         let is_over = |it: &mut Outcome| !is_touring && cursor >= it.end || head < it.end;
         if let Some(outcome) = self.answers.outcome.take_if(is_over) {
             self.answers.correct_choices = Some(outcome.correct_choices);

@@ -1,38 +1,32 @@
-//! The figure of the modules goes through its story by the real clock. Several steps share one
-//! moment, so the cluster's clock would only show the last of them.
+//! The figure of the modules goes through its story beat by beat. Several steps share one
+//! moment, so virtual time would only show the last of them.
 
 use super::session::LessonSession;
-use crate::state::{State, guide::Guide, lab::Lab, story::cursor::StoryCursor};
+use crate::state::{
+    lab::Lab,
+    story::cursor::{PlayStart, StoryCursor},
+};
 use engine::lab::lesson::View;
 use std::ops::RangeInclusive;
 
 /// The time to follow the request's tile, and to read a short caption.
 const STEP_MS: f64 = 2000.0;
 
-/// When a tour goes on to its next step.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub enum TourDue {
-    Now,
-    /// Once the open step has been drawn and read.
-    AfterStep,
-    AtMs(f64),
-}
-
 impl LessonSession {
     /// Returns true if the picture is the modules, and the file names the step at which it ends.
-    pub(super) fn has_tour(&self) -> bool {
+    pub(crate) fn has_tour(&self) -> bool {
         self.shows(View::Modules)
             && self.step().story_steps[usize::from(self.is_after())].is_some()
             && !self.is_taken_over()
     }
 
     /// Returns true if a button or a guess plays the tour. Any other one opens at its end.
-    pub(super) fn plays_tour(&self) -> bool {
+    pub(crate) fn plays_tour(&self) -> bool {
         self.has_tour() && (self.is_after() || self.written().figure.playback.is_some())
     }
 
     /// Returns true if the first picture plays a tour, and has the stage.
-    pub(super) fn opens_with_tour(&self) -> bool {
+    pub(crate) fn opens_with_tour(&self) -> bool {
         self.plays_tour() && !self.is_after() && self.tour_range().is_some()
     }
 
@@ -49,7 +43,7 @@ impl LessonSession {
     }
 
     /// Returns the step that the file has the picture begin with. A result goes on from its question.
-    pub(super) fn first_story_step(&self) -> Option<usize> {
+    pub(crate) fn first_story_step(&self) -> Option<usize> {
         let asked_at = self.step().story_steps[0].as_ref().filter(|_| self.is_after());
         self.story_index(self.figure().from.as_ref()).or(self.story_index(asked_at))
     }
@@ -61,17 +55,25 @@ impl LessonSession {
         Some(self.first_story_step().map_or(0, |first| end.min(first + 1))..=end)
     }
 
-    /// Goes to the tour's start and plays it, unless it waits for its button. Returns false if the picture has none to play.
-    pub(super) fn begin_tour(&mut self, lab: &mut Lab, due: TourDue) -> bool {
-        let Some(range) = self.tour_range().filter(|_| self.plays_tour()) else { return false };
+    /// Goes to the tour's start and plays it, unless it waits for its button.
+    pub(super) fn begin_tour(&mut self, lab: &mut Lab, start: PlayStart) {
+        let Some(range) = self.tour_range().filter(|_| self.plays_tour()) else { return };
         self.go_in_tour(*range.start(), lab);
-        self.tour_due = self.trouble().is_none().then_some(due);
-        true
+        if self.trouble().is_none() {
+            self.play_tour(start, lab);
+        }
+    }
+
+    /// Plays the rest of the tour.
+    pub(crate) fn play_tour(&self, start: PlayStart, lab: &mut Lab) {
+        if let Some((cursor, range)) = self.story_cursor.as_ref().zip(self.tour_range()) {
+            cursor.play(*range.end(), start, |_| STEP_MS, lab);
+        }
     }
 
     /// Goes to the tour's end, if the picture has one.
     pub(crate) fn finish_tour(&mut self, lab: &mut Lab) {
-        self.tour_due = None;
+        lab.clock.stop_beats();
         if let Some(range) = self.tour_range() {
             self.go_in_tour(*range.end(), lab);
         }
@@ -86,45 +88,5 @@ impl LessonSession {
             }
             (None, _) => {}
         }
-    }
-}
-
-impl State {
-    pub(crate) fn is_touring(&self) -> bool {
-        self.guide.session().is_some_and(|session| session.tour_due.is_some())
-    }
-
-    /// Handles the button of a tour. A second press skips to its end. Returns false if there's no such tour.
-    pub(super) fn cause_tour(&mut self) -> bool {
-        let Guide::Lesson { session, .. } = &mut self.guide else { return false };
-        if !session.opens_with_tour() {
-            return false;
-        }
-        match session.tour_due {
-            Some(_) => session.finish_tour(&mut self.lab),
-            None => session.tour_due = Some(TourDue::Now),
-        }
-        true
-    }
-
-    /// Goes to the tour's next step if that's due. Returns the milliseconds until the one after it.
-    pub(crate) fn play_tour(&mut self, now_ms: f64) -> Option<f64> {
-        let Guide::Lesson { session, .. } = &mut self.guide else { return None };
-        let due = session.tour_due.take()?;
-        let (end, mut done) = (*session.tour_range()?.end(), session.story_cursor.as_ref()?.done);
-        let due_ms = match due {
-            TourDue::AtMs(due_ms) if now_ms < due_ms => due_ms,
-            TourDue::AfterStep => now_ms + STEP_MS,
-            TourDue::Now | TourDue::AtMs(_) => {
-                done = end.min(done + 1);
-                session.go_in_tour(done, &mut self.lab);
-                now_ms + STEP_MS
-            }
-        };
-        if done >= end {
-            return None;
-        }
-        session.tour_due = Some(TourDue::AtMs(due_ms));
-        Some(due_ms - now_ms)
     }
 }

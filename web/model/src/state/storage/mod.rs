@@ -15,11 +15,10 @@
 mod choices;
 pub mod demos;
 pub mod device;
-mod examples;
+pub(super) mod examples;
 pub mod forgotten;
 pub mod progress;
 pub mod runs;
-pub(super) mod save;
 pub mod visit;
 pub mod work;
 

@@ -33,7 +33,7 @@ impl Progress {
         }
     }
 
-    pub(super) fn store(&self, device: &dyn Device) {
+    pub(crate) fn store(&self, device: &dyn Device) {
         let _ = device.set(Shelf::Lasting, READ, &self.read.join(" "));
         store_solved(device, &self.solved);
         if let Some((name, step)) = &self.place {
@@ -45,7 +45,7 @@ impl Progress {
     }
 
     /// Adds the progress that was made after this.
-    pub(super) fn add(&mut self, later: Progress) {
+    pub(crate) fn add(&mut self, later: Progress) {
         self.read.retain(|name| !later.has_read(name));
         self.read.extend(later.read);
         for (address, moves) in later.solved {

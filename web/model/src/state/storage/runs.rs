@@ -152,7 +152,7 @@ impl Kept {
         format!("{}{}", if self.demo.is_some() { DEMO } else { RUN }, self.id)
     }
 
-    pub(super) fn read(device: &dyn Device, name: String) -> Option<Kept> {
+    pub(crate) fn read(device: &dyn Device, name: String) -> Option<Kept> {
         let stored = device.get(Shelf::Lasting, &name)?;
         let is_demo = name.starts_with(DEMO);
         let (at, actions, text, details) = if name == OLD {
@@ -445,7 +445,7 @@ impl Runs {
     }
 }
 
-pub(super) fn count_actions(text: &str) -> usize {
+pub(crate) fn count_actions(text: &str) -> usize {
     text.lines().filter(|line| line.starts_with('@')).count()
 }
 

@@ -1,13 +1,13 @@
 //! An open story, and the step that it's at. Several steps can share a moment, so the playhead alone doesn't say that.
 
 use crate::state::{
-    lab::Lab,
+    lab::{Lab, clock::rest::Beat},
     ui::{Viewpoint, level::Level},
 };
 use engine::{
     lab::insight::{
         path::{Begun, Followed, begun},
-        story::Story,
+        story::{Step, Story},
     },
     sim::{MomentId, timeline::Timeline},
 };
@@ -25,6 +25,14 @@ pub struct StoryCursor {
     head: MomentId,
     /// The playhead then, at which the story has its write's fate.
     read_at: MomentId,
+}
+
+/// When a story that begins to play goes to its next step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum PlayStart {
+    Now,
+    /// Once the open step has been read.
+    AfterRest,
 }
 
 impl StoryCursor {
@@ -81,6 +89,23 @@ impl StoryCursor {
     /// Goes to the next step, or to the one before.
     pub fn turn(&mut self, is_forward: bool, lab: &mut Lab) {
         self.go(if is_forward { self.done } else { self.done.saturating_sub(2) }, lab);
+    }
+
+    /// Lets the clock go on until `end` steps have happened. `rest_ms` says how long a step stays,
+    /// or the picture before the first one.
+    pub fn play(
+        &self,
+        end: usize,
+        start: PlayStart,
+        rest_ms: impl Fn(Option<&Step>) -> f64,
+        lab: &mut Lab,
+    ) {
+        let steps = &self.story.steps;
+        lab.play_beats((self.done..end.min(steps.len())).map(|at| {
+            let is_due = at == self.done && start == PlayStart::Now;
+            let wait_ms = if is_due { 0.0 } else { rest_ms(steps[..at].last()) };
+            Beat { wait_ms, moment: steps[at].moment, done: at + 1 }
+        }));
     }
 
     /// Keeps the story in line with the recording and the playhead. Returns false if the recording no longer has it.

@@ -8,17 +8,28 @@ pub mod notice;
 pub mod options;
 pub mod panes;
 
-use engine::{base::MachineId, sim::MomentId};
+use engine::{
+    base::{MachineId, Text},
+    sim::MomentId,
+};
 use figures::gesture::pointed::Pointed;
 use lanes::LanesState;
 use level::Level;
-use notice::{Notice, Noticed};
+use notice::{Notice, Noticed, Source};
 use options::Options;
 use panes::{TerminalPane, Width};
 
 /// The state that only this visitor's page has.
 #[derive(Default)]
 pub struct UiState {
+    /// The language's code, as in `<html lang>`.
+    pub language: &'static str,
+    /// The page is reduced for a frame.
+    pub is_embedded: bool,
+    /// The page is inside another one, reduced or not.
+    pub is_framed: bool,
+    /// A lecture was opened from its QR code, so its text, which is the speaker's, stays out of sight.
+    pub hides_notes: bool,
     /// The size that the ring had when it was last seen.
     pub room: Room,
     /// The stage at any level, in the units of a scene.
@@ -27,7 +38,7 @@ pub struct UiState {
     pub level: Level,
     /// The view of all members that was shown last.
     pub overview: Level,
-    /// The member that the level is about, if one was chosen. `State::member` has the default.
+    /// The member that the level is about, if one was chosen. `Stage::member` has the default.
     pub member: Option<MachineId>,
     /// The visitor chose the level. Otherwise it's the one that a lesson or an example shows.
     pub is_chosen: bool,
@@ -146,6 +157,32 @@ impl UiState {
     /// Lets *Why* explain the playhead again, because its headline belongs to a moment that the visitor has left.
     pub fn leave_headline(&mut self) {
         self.why = self.why.and(Some(Why::Moment));
+    }
+
+    /// Opens a member's menu, or closes it.
+    pub(crate) fn show_menu(&mut self, member: Option<MachineId>) {
+        self.member_menu = member;
+        self.pointed = None;
+    }
+
+    /// Changes what the visitor has chosen within a close-up or a tool.
+    pub(crate) fn inspect(&mut self, options: Options) {
+        self.options = options;
+        self.has_acted_here = false;
+        self.pointed = None;
+    }
+
+    pub(crate) fn toggle_table(&mut self) {
+        if self.level == Level::Cluster {
+            self.as_table ^= true;
+        } else {
+            self.options.tables ^= true;
+        }
+    }
+
+    pub(crate) fn refuse_file(&mut self, name: String, why: Text) {
+        self.dialog = None;
+        self.warn(Noticed::Refused(Source::File(name), why));
     }
 
     pub fn inform(&mut self, what: Noticed) {

@@ -36,7 +36,7 @@ fn each_action_after_the_last_slide_adds_one_and_keeps_the_edits() {
         let [first, second, third] = captions(&tab)[..] else { panic!("{:?}", captions(&tab)) };
         assert_eq!(first, "Mine");
         assert!(has_phrase(second, EN.deck.elected) && third.ends_with("returned dog."));
-        assert!(tab.state.is_editing() && tab.state.guide.detour().is_none());
+        assert!(tab.state.stage.is_editing() && tab.state.stage.guide.detour().is_none());
     }
 }
 
@@ -45,7 +45,7 @@ fn an_action_at_an_earlier_slide_is_a_detour() {
     let mut tab = Tab::with_demo();
     let deck = tab.deck();
     tab.type_line("crash n2");
-    assert!(tab.state.guide.detour().is_some());
+    assert!(tab.state.stage.guide.detour().is_some());
     assert_eq!(tab.deck(), deck);
 }
 
@@ -69,7 +69,7 @@ fn a_view_opens_the_member_that_the_slide_is_about() {
         tab.edit(DeckMsg::Open(tab.deck().shown().nth(nth).expect("a slide")));
         tab.send(Msg::Show(Level::Part(part)));
         tab.wait(PLAYED_MS);
-        assert_eq!(tab.state.member(), Some(MachineId(member)), "{part:?}");
+        assert_eq!(tab.state.stage.member(), Some(MachineId(member)), "{part:?}");
     }
 }
 
@@ -77,15 +77,15 @@ fn a_view_opens_the_member_that_the_slide_is_about() {
 fn the_qr_code_has_no_notes() {
     let mut tab = Tab::with_demo();
     tab.edit(DeckMsg::Notes("Ask who leads.".into()));
-    let phone = Tab::open(&tab.state.shortest_link().expect("a link"));
+    let phone = Tab::open(&tab.state.links().shortest_link().expect("a link"));
     assert_eq!(captions(&phone), captions(&tab));
     assert!(phone.session().lesson.steps.iter().all(|step| step.text.is_empty()));
 
     let presented = Tab::open("lesson=how-etcd-works.7&hall");
-    let mut phone = Tab::open(&presented.state.shortest_link().expect("a link"));
+    let mut phone = Tab::open(&presented.state.links().shortest_link().expect("a link"));
     phone.turn_page(true);
     phone.reload();
-    assert!(phone.state.hides_notes && !presented.state.hides_notes);
+    assert!(phone.state.stage.ui.hides_notes && !presented.state.stage.ui.hides_notes);
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn time_waits_for_a_write_at_a_leader_that_was_cut_off() {
         tab.type_line(line);
         tab.wait(PLAYED_MS);
     }
-    let steps = tab.state.lab.steps().all();
+    let steps = tab.state.stage.lab.steps().all();
     let is_appended = |step: &Step| matches!(step.kind, StepKind::Appended { .. });
     assert!(steps.iter().any(|step| is_appended(step) && step.member == MachineId(1)));
     // the cut, the write in n1's log, the election and the timeout
@@ -130,7 +130,7 @@ fn a_what_if_is_told_while_its_slide_is_still_playing() {
             let crash = Command::Act(Action::Crash { member: MachineId(2) });
             tab.send(Msg::Gesture(GestureMsg::Run(vec![crash])));
             for _ in 0..3 {
-                assert!(tab.state.mode().tells_action, "slide {slide} after {waited_ms} ms");
+                assert!(tab.state.stage.mode().tells_action, "slide {slide} after {waited_ms} ms");
                 tab.wait(5000.0);
             }
             tab.turn_page(true);
@@ -143,7 +143,7 @@ fn a_mistake_after_the_last_slide_is_no_detour() {
     let mut tab = Tab::led();
     tab.make_demo();
     tab.type_line("crsh n1");
-    assert!(!tab.state.mode().is_on_detour && tab.deck().is_empty());
+    assert!(!tab.state.stage.mode().is_on_detour && tab.deck().is_empty());
 }
 
 #[test]

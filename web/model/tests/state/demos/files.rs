@@ -55,7 +55,7 @@ fn the_released_format_is_still_that_of_links_and_the_storage() {
     assert_eq!(deck().to_lesson(), RELEASED);
     let mut tab = Tab::open(&format!("lesson=own.1{}", own_lesson_parts(RELEASED)));
     tab.edit(DeckMsg::Edit);
-    assert!(tab.state.is_editing());
+    assert!(tab.state.stage.is_editing());
     assert_eq!((tab.deck(), tab.notice()), (deck(), None));
 }
 
@@ -85,7 +85,7 @@ fn a_file_that_another_program_has_changed_opens_in_the_editor_as_it_was() {
         for (at, bytes) in texts.iter().map(|it| it.as_bytes().to_vec()).chain(wide).enumerate() {
             let tab = open(bytes);
             assert_eq!(tab.notice(), None, "file {at}");
-            assert!(tab.state.is_editing(), "file {at}");
+            assert!(tab.state.stage.is_editing(), "file {at}");
             assert_eq!(tab.deck(), deck(), "file {at}");
         }
         assert!(link::pasted(&quoted).is_some());
@@ -143,18 +143,20 @@ fn a_cut_after_the_head_is_noticed_unless_an_old_file_ends_with_a_whole_slide() 
 fn the_whole_slides_of_a_cut_file_open_with_a_warning() {
     let tab = open(&RELEASED[..RELEASED.find("hed.\n").expect("the crash")]);
     assert_eq!(flaws(&tab), [Flaw::Cut { line: 130 }]);
-    assert!(tab.state.is_editing());
+    assert!(tab.state.stage.is_editing());
     assert_eq!(tab.deck().slides, deck().slides[..18]);
 
     let tab = open(&RELEASED[..120]);
-    assert!(matches!(flaws(&tab)[..], [Flaw::Cut { .. }]) && tab.state.guide.session().is_none());
+    assert!(
+        matches!(flaws(&tab)[..], [Flaw::Cut { .. }]) && tab.state.stage.guide.session().is_none()
+    );
 }
 
 #[test]
 fn a_file_that_isnt_utf_8_is_refused_with_its_line() {
     let mut run = Tab::led();
     run.script("put Cafe 1");
-    let run = link::share_text(run.state.lab.timeline()).expect("a text");
+    let run = link::share_text(run.state.stage.lab.timeline()).expect("a text");
     let lesson = "---\ntitle: Où\nminutes: 1\ncluster: 1\n---\n## A\nCafe\n".to_string();
 
     // GBK, Shift JIS, Windows-1251, Mac Roman, Windows-1252, and an apostrophe of Windows
@@ -180,7 +182,7 @@ fn a_file_that_isnt_utf_8_is_refused_with_its_line() {
             let notice = tab.notice();
             let names_it =
                 matches!(&notice, Some(Noticed::Refused(_, why)) if why.starts_with(&cause));
-            assert!(names_it && tab.state.guide.session().is_none(), "{word:?}: {notice:?}");
+            assert!(names_it && tab.state.stage.guide.session().is_none(), "{word:?}: {notice:?}");
         }
     }
 }
@@ -192,7 +194,7 @@ fn a_demo_that_the_editor_cant_hold_plays_and_names_the_line() {
         let line = 1 + edited.lines().position(|line| line.starts_with("Ask")).expect("it's there");
         let tab = open(edited);
         assert_eq!(flaws(&tab), [Flaw::NotEditable { line }]);
-        assert_eq!((tab.session().lesson.steps.len(), tab.state.is_editing()), (6, false));
+        assert_eq!((tab.session().lesson.steps.len(), tab.state.stage.is_editing()), (6, false));
 
         let tab = open(format!("{text}\n## Questions?\nAsk away.\n"));
         assert_eq!(flaws(&tab), [Flaw::NotEditable { line: text.lines().count() + 3 }]);

@@ -52,9 +52,9 @@ impl Tab {
     }
 
     pub fn make_demo(&mut self) {
-        match deck::of_run(&mut self.state, "Mine", |claim| Words::EN.caption(claim)) {
+        match deck::of_run(&mut self.state.stage, "Mine", |claim| Words::EN.caption(claim)) {
             Ok(deck) => self.edit(DeckMsg::Made(Rc::new(deck))),
-            Err(why) => self.state.ui.warn(why),
+            Err(why) => self.state.stage.ui.warn(why),
         }
     }
 
@@ -63,7 +63,7 @@ impl Tab {
     }
 
     pub fn deck(&self) -> Deck {
-        self.state.guide.deck().expect("a demo is open").clone()
+        self.state.stage.guide.deck().expect("a demo is open").clone()
     }
 
     fn turn_page(&mut self, is_forward: bool) {
@@ -77,7 +77,7 @@ fn captions(tab: &Tab) -> Vec<&str> {
 
 /// Returns the command and the answer below a slide's picture.
 fn line(state: &State) -> String {
-    let quote = Quote::of_slide(state).expect("a line");
+    let quote = Quote::of_slide(&state.stage).expect("a line");
     format!("{} {}", quote.command.unwrap_or_default(), quote.text).trim_end().into()
 }
 
@@ -88,12 +88,12 @@ fn random_run(number: u64) -> Tab {
     for round in 0..12 {
         match rng.below(4) {
             0 => {
-                let fault = nemesis.next(tab.state.lab.timeline().world());
+                let fault = nemesis.next(tab.state.stage.lab.timeline().world());
                 tab.send(Msg::Gesture(GestureMsg::Run(vec![Command::Act(fault)])));
             }
             1 => tab
                 .type_line(&format!("request c{} put pet '“猫”\u{a0}; {round}'", 1 + rng.below(3))),
-            _ => tab.type_line(&visitors_line(&mut rng, &tab.state.lab)),
+            _ => tab.type_line(&visitors_line(&mut rng, &tab.state.stage.lab)),
         }
         tab.wait([0.0, 500.0, 4000.0, 12_000.0][rng.below(4) as usize]);
         if round == number % 12 {
@@ -110,7 +110,7 @@ fn random_run(number: u64) -> Tab {
 fn each_step_of_a_random_demo_has_the_cluster_of_its_run() {
     for number in 0..sweep::size(12, 200) {
         let mut tab = random_run(number);
-        let mut run = tab.state.lab.timeline().clone();
+        let mut run = tab.state.stage.lab.timeline().clone();
         tab.make_demo();
         assert_eq!(tab.notice(), None, "run {number}");
 
@@ -130,14 +130,17 @@ fn each_step_of_a_random_demo_has_the_cluster_of_its_run() {
             while Some(run.cursor()) < deck.slides[slide].last_moment() {
                 run.step();
             }
-            let shown = class.state.lab.timeline();
+            let shown = class.state.stage.lab.timeline();
             assert_eq!(
                 (shown.cursor(), shown.digest()),
                 (run.cursor(), run.digest()),
                 "run {number}, step {step}"
             );
             assert!(
-                class.session().open_clip().is_some_and(|clip| clip.is_over(&class.state.lab)),
+                class
+                    .session()
+                    .open_clip()
+                    .is_some_and(|clip| clip.is_over(&class.state.stage.lab)),
                 "run {number}, step {step}"
             );
         }
@@ -163,7 +166,7 @@ fn a_write_isnt_shown_with_the_answer_to_the_one_before() {
     tab.type_line("put pet dog --endpoints=n1");
     tab.script("run 3s");
 
-    let quoted = Quote::newest(&tab.state.lab, None).and_then(|quote| quote.command);
+    let quoted = Quote::newest(&tab.state.stage.lab, None).and_then(|quote| quote.command);
     assert_eq!(quoted.as_deref(), Some("put pet dog --endpoints=n1"));
 
     tab.make_demo();
@@ -259,7 +262,9 @@ fn typing_gives_the_lesson_of_the_file_without_reading_all_of_it_again() {
     }
 
     // the file doesn't have this, so reading it again would drop it
-    let Guide::Lesson { session, .. } = &mut tab.state.guide else { panic!("a demo is open") };
+    let Guide::Lesson { session, .. } = &mut tab.state.stage.guide else {
+        panic!("a demo is open")
+    };
     Rc::make_mut(&mut session.lesson).steps[0].quiet = true;
     for edit in [DeckMsg::Title, DeckMsg::Caption, DeckMsg::Notes] {
         for text in [" One\n\n**two** ", "", "Three"] {
@@ -287,19 +292,19 @@ fn edits_outlast_a_reload_a_file_and_a_longer_run() {
     assert_eq!(tab.session().view_of(false), (View::Wal, Some(MachineId(2))));
 
     tab.reload();
-    assert!(tab.state.is_editing());
-    assert_eq!((tab.deck(), tab.state.guide.open_slide()), (edited.clone(), Some(shown[1])));
+    assert!(tab.state.stage.is_editing());
+    assert_eq!((tab.deck(), tab.state.stage.guide.open_slide()), (edited.clone(), Some(shown[1])));
 
     let mut other = Tab::open("");
     other
         .lesson(LessonMsg::File("demo.md".into(), edited.to_string().replace('\n', "\r\n").into()));
-    assert!(other.state.is_editing());
+    assert!(other.state.stage.is_editing());
     assert_eq!(other.deck(), edited);
 
     tab.send(Msg::Escape);
     tab.script("put pet owl");
     let mut tomorrow = tab.beside("");
-    tomorrow.send(Msg::BringBack(tomorrow.state.offered_run()));
+    tomorrow.send(Msg::BringBack(tomorrow.offered()));
     tomorrow.make_demo();
     assert!(tomorrow.deck().slides.starts_with(&edited.slides));
     assert_eq!(tomorrow.deck().shown().count(), edited.shown().count() + 1);
@@ -315,7 +320,7 @@ fn a_slide_that_a_later_action_cuts_short_keeps_its_caption() {
         tab.edit(DeckMsg::Caption("Mine".into()));
         tab.send(Msg::Escape);
         tab.script(&format!("run {wait}; crash n2"));
-        let acts = tab.state.lab.timeline().acts().to_vec();
+        let acts = tab.state.stage.lab.timeline().acts().to_vec();
 
         tab.make_demo();
         let lesson = &tab.session().lesson;
@@ -359,7 +364,7 @@ fn a_lesson_with_a_question_or_a_task_isnt_edited() {
     for text in [EXAM, &with_task] {
         let mut tab = Tab::open("");
         tab.lesson(LessonMsg::File("mine.md".into(), text.into()));
-        assert!(tab.session().deck.is_none() && !tab.state.is_editing());
+        assert!(tab.session().deck.is_none() && !tab.state.stage.is_editing());
     }
 }
 
@@ -383,7 +388,7 @@ fn every_what_if_returns_to_its_slide() {
         for what_if in others.into_iter().chain(typed) {
             tab.send(what_if.clone());
             tab.wait(3000.0);
-            assert!(tab.state.guide.detour().is_some(), "{what_if:?}");
+            assert!(tab.state.stage.guide.detour().is_some(), "{what_if:?}");
             tab.turn_page(true);
             assert_eq!(tab.screen(), slide, "{what_if:?}");
         }
@@ -395,7 +400,7 @@ fn a_what_if_is_told_on_every_slide_of_the_lecture() {
     for step in 1..=lesson(LECTURE).steps.len() {
         let mut tab = Tab::open(&format!("lesson={LECTURE}.{step}&hall"));
         tab.type_line("put pet emu");
-        assert!(tab.state.mode().tells_action, "slide {step}");
+        assert!(tab.state.stage.mode().tells_action, "slide {step}");
     }
 }
 
@@ -407,7 +412,7 @@ fn a_what_if_during_a_slide_plays_beyond_its_end() {
     tab.wait(1000.0);
     tab.type_line("crash n1");
     tab.wait(PLAYED_MS);
-    assert!(tab.state.lab.timeline().world().leader().is_some());
+    assert!(tab.state.stage.lab.timeline().world().leader().is_some());
 }
 
 #[test]
@@ -417,16 +422,16 @@ fn a_step_that_is_written_by_hand_plays_and_stays_within_its_commands() {
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("mine.md".into(), text.into()));
     tab.send(Msg::Present);
-    let start = tab.state.lab.timeline().now();
+    let start = tab.state.stage.lab.timeline().now();
     tab.turn_page(true);
     tab.wait(1000.0);
-    assert_eq!(tab.state.lab.timeline().world().leader(), None);
+    assert_eq!(tab.state.stage.lab.timeline().world().leader(), None);
 
     tab.send(Msg::Toggle);
     tab.send(Msg::Toggle);
     tab.wait(PLAYED_MS);
-    assert!(!tab.state.is_playing());
-    assert_eq!(tab.state.lab.timeline().now().since(start).us(), 3_000_000);
+    assert!(!tab.state.stage.is_playing());
+    assert_eq!(tab.state.stage.lab.timeline().now().since(start).us(), 3_000_000);
 }
 
 #[test]
@@ -452,9 +457,9 @@ fn a_run_from_files_or_above_the_limits_is_refused_with_that_reason() {
     tab.script(&"put a 1; ".repeat(201));
     tab.make_demo();
     assert_eq!(tab.notice(), Some(Noticed::DemoTooLong));
-    assert!(tab.state.guide.session().is_none());
+    assert!(tab.state.stage.guide.session().is_none());
 
-    tab.state.take_run(Timeline::from_disks(Scenario::new(1, 1), &[]), None);
+    tab.state.navigator().take_run(Timeline::from_disks(Scenario::new(1, 1), &[]), None);
     tab.make_demo();
     assert_eq!(tab.notice(), Some(Noticed::DemoHasFiles));
 }

@@ -62,8 +62,9 @@ impl Released {
 }
 
 fn shown(state: &State) -> Shown<'_> {
-    let (session, timeline) = (state.lesson_session().expect("a slide"), state.lab.timeline());
-    (&session.step().title, state.ui.level, timeline.cursor(), timeline.now().us())
+    let (session, timeline) =
+        (state.stage.lesson_session().expect("a slide"), state.stage.lab.timeline());
+    (&session.step().title, state.stage.ui.level, timeline.cursor(), timeline.now().us())
 }
 
 #[test]
@@ -76,7 +77,7 @@ fn a_released_demo_is_presented_with_the_same_slides() {
                 if at > 0 {
                     tab.turn_page(true);
                 }
-                assert!(tab.state.is_playing(), "{slide:?}");
+                assert!(tab.state.stage.is_playing(), "{slide:?}");
                 tab.wait(PLAYED_MS);
                 assert_eq!(shown(&tab.state), *slide);
             }
@@ -107,7 +108,7 @@ fn a_released_demo_is_edited_as_it_was_and_only_gets_the_waits_that_you_add() {
         let saved = Deck::parse(demo.file).expect("a demo");
         for mut tab in demo.tabs() {
             tab.edit(DeckMsg::Edit);
-            assert!(tab.state.is_editing());
+            assert!(tab.state.stage.is_editing());
             assert_eq!(tab.deck(), saved);
 
             tab.edit(DeckMsg::Open(saved.slides.len() - 1));

@@ -22,12 +22,12 @@ impl Tab {
     }
 
     fn take_offer(&mut self) {
-        self.send(Msg::BringBack(Some(self.state.offered_run().expect("an offer"))));
+        self.send(Msg::BringBack(Some(self.offered().expect("an offer"))));
     }
 
     /// Returns the titles of the demos among the earlier runs, newest first.
     fn earlier_demos(&self) -> Vec<String> {
-        self.state.earlier_runs().into_iter().filter_map(|run| Some(run.demo?.title)).collect()
+        self.earlier_runs().into_iter().filter_map(|run| Some(run.demo?.title)).collect()
     }
 
     /// Reloads a page whose lasting shelf is full. A tab's own shelf has its own room.
@@ -46,7 +46,7 @@ fn an_edit_in_an_older_file_leaves_the_newer_edits_on_offer() {
     let newer = tab.deck();
 
     tab.open_demo(&file);
-    assert!(tab.state.offered_run().is_some());
+    assert!(tab.offered().is_some());
     tab.retitle("Older");
     let older = tab.deck();
     tab.lesson(LessonMsg::Leave);
@@ -56,7 +56,7 @@ fn an_edit_in_an_older_file_leaves_the_newer_edits_on_offer() {
 
     for expected in [newer, older] {
         tab.take_offer();
-        assert!(tab.state.is_editing());
+        assert!(tab.state.stage.is_editing());
         assert_eq!(tab.deck(), expected);
     }
     assert_eq!(tab.beside("").earlier_demos(), ["Older", "Old"]);
@@ -127,7 +127,7 @@ fn typing_and_playing_on_leave_one_version() {
         tab.lesson(LessonMsg::Leave);
         tab.script("put pet owl; run 1s");
         tab.make_demo();
-        assert_eq!(tab.state.offered_run(), None);
+        assert_eq!(tab.offered(), None);
     }
     assert_eq!(tab.beside("").earlier_demos(), ["A b"]);
 }
@@ -141,9 +141,9 @@ fn a_closed_offer_stays_closed_and_its_version_stays_until_its_removed() {
     }
     tab.send(Msg::BringBack(None));
     tab.reload();
-    assert_eq!((tab.state.offered_run(), tab.earlier_demos()), (None, vec!["One".into()]));
+    assert_eq!((tab.offered(), tab.earlier_demos()), (None, vec!["One".into()]));
 
-    tab.send(Msg::RemoveRun(tab.state.earlier_runs()[0].id));
+    tab.send(Msg::RemoveRun(tab.earlier_runs()[0].id));
     assert_eq!(tab.beside("").earlier_demos(), ["Two"]);
 }
 
@@ -157,7 +157,7 @@ fn a_full_storage_loses_neither_the_kept_edits_nor_the_new_ones() {
 
     tab.open_demo(RELEASED);
     tab.reload_with_full_storage();
-    assert_eq!((tab.notice(), tab.state.is_fleeting()), (Some(Noticed::DemoNotKept), true));
+    assert_eq!((tab.notice(), tab.is_fleeting()), (Some(Noticed::DemoNotKept), true));
     tab.lesson(LessonMsg::Leave);
     tab.make_demo();
     assert_eq!(tab.deck().title, "Refused");
@@ -165,7 +165,7 @@ fn a_full_storage_loses_neither_the_kept_edits_nor_the_new_ones() {
 
     tab.window.profile.refusal.set(None);
     tab.send(Msg::Remember);
-    assert_eq!((tab.notice(), tab.state.is_fleeting()), (None, false));
+    assert_eq!((tab.notice(), tab.is_fleeting()), (None, false));
     assert_eq!(tab.beside("").earlier_demos(), ["Refused"]);
 }
 
@@ -179,7 +179,7 @@ fn a_demo_that_the_last_release_has_stored_opens_with_its_run() {
 
     let mut tab = Tab::open_in(window, "");
     assert_eq!(tab.earlier_demos(), ["Stored"]);
-    tab.state.take_run(Tab::with_demo().state.own_run().timeline().clone(), None);
+    tab.state.navigator().take_run(Tab::with_demo().state.stage.own_run().timeline().clone(), None);
     tab.make_demo();
     assert_eq!(tab.deck(), stored);
     tab.retitle("Edited");
@@ -206,7 +206,8 @@ fn no_note_is_lost_in_two_tabs_that_do_anything() {
         for round in 0..40 {
             let tab = &mut tabs[rng.below(2) as usize];
             let copy = copies[rng.below(copies.len() as u64) as usize].clone();
-            let open = tab.state.guide.deck().cloned().zip(tab.state.guide.open_slide());
+            let open =
+                tab.state.stage.guide.deck().cloned().zip(tab.state.stage.guide.open_slide());
             match (rng.below(13), open) {
                 (0..=3, Some((deck, slide))) => {
                     tab.edit(DeckMsg::Notes(format!("{} w{round}", deck.slides[slide].notes)));
@@ -219,9 +220,7 @@ fn no_note_is_lost_in_two_tabs_that_do_anything() {
                 }
                 (7, _) => tab.reload(),
                 (8, _) => tab.back(),
-                (9, _) => {
-                    tab.send(Msg::BringBack(tab.state.offered_run().filter(|_| rng.chance(700))))
-                }
+                (9, _) => tab.send(Msg::BringBack(tab.offered().filter(|_| rng.chance(700)))),
                 (10, _) => {
                     tab.window.profile.refusal.set(rng.chance(500).then_some(NotStored::Full))
                 }
@@ -238,7 +237,7 @@ fn no_note_is_lost_in_two_tabs_that_do_anything() {
             tab.send(Msg::Remember);
         }
         let later = tabs[0].beside("");
-        let kept = notes(later.state.runs.demos().map(|(_, demo)| &*demo.deck));
+        let kept = notes(later.state.storage.runs.demos().map(|(_, demo)| &*demo.deck));
         assert_eq!(kept, written, "seed {seed}");
     }
 }

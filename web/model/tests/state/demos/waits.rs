@@ -27,8 +27,8 @@ fn typed(lines: &[&str]) -> Tab {
 /// A lease of ten seconds, a put with it as the prompt suggests, and a wait of seven.
 fn with_lease() -> Tab {
     let mut tab = typed(&["lease grant 10"]);
-    let lease = unused_lease(tab.state.lab.timeline().world()).expect("a lease");
-    let put = tab.state.composed();
+    let lease = unused_lease(tab.state.stage.lab.timeline().world()).expect("a lease");
+    let put = tab.state.stage.prompt().composed();
     assert_eq!(put, format!("put pet cat --lease={lease:x}"));
     tab.type_line(&put);
     tab.type_line("run 7s");
@@ -37,7 +37,7 @@ fn with_lease() -> Tab {
 
 /// Returns what the lease has left by the leader's clock, in seconds as the chart rounds them.
 fn seconds_left(state: &State) -> f64 {
-    let timeline = state.lab.timeline();
+    let timeline = state.stage.lab.timeline();
     let world = timeline.world();
     let leader = world.leader().and_then(|id| world.machine(id)).expect("a leader");
     let expiry = leader.server.as_ref().and_then(|it| it.lessor().leases()[0].expiry);
@@ -57,7 +57,10 @@ fn a_typed_wait_is_a_slide_that_says_what_the_lease_has_left() {
     let left = seconds_left(&tab.state);
     assert!((2.5..3.0).contains(&left), "{left}");
     assert_eq!(captions(&tab)[2..], [EN.deck.lease_left("7", EN.deck.lease, &left.to_string())]);
-    assert_eq!((&*line(&tab.state), tab.state.ui.level), ("run 7s", Level::Part(Part::Leases)));
+    assert_eq!(
+        (&*line(&tab.state), tab.state.stage.ui.level),
+        ("run 7s", Level::Part(Part::Leases))
+    );
 }
 
 #[test]
@@ -73,7 +76,7 @@ fn a_class_sees_the_lease_run_down_from_a_link_or_a_file() {
         assert_eq!((class.deck(), class.notice()), (tab.deck(), None));
         class.edit(DeckMsg::Present);
         class.lesson(LessonMsg::Go(2));
-        let start = class.state.lab.timeline().now();
+        let start = class.state.stage.lab.timeline().now();
         let mut seen = Vec::new();
         for _ in 0..20 {
             seen.push(seconds_left(&class.state).ceil() as i64);
@@ -82,7 +85,7 @@ fn a_class_sees_the_lease_run_down_from_a_link_or_a_file() {
         }
         seen.dedup();
         assert_eq!(seen, [10, 9, 8, 7, 6, 5, 4, 3]);
-        assert_eq!(class.state.lab.timeline().now().since(start), SEVEN_SECONDS);
+        assert_eq!(class.state.stage.lab.timeline().now().since(start), SEVEN_SECONDS);
 
         class.type_line("get pet");
         class.wait(PLAYED_MS);
@@ -96,9 +99,9 @@ fn an_export_plays_the_wait() {
     let tab = with_lease();
     let mut show = Slideshow::new(&tab.state, ExportScope::OpenStep).expect("a slide");
     assert!(show.open_next_step());
-    let start = show.state.lab.timeline().now();
+    let start = show.state.stage.lab.timeline().now();
     show.finish_step();
-    assert_eq!(show.state.lab.timeline().now().since(start), SEVEN_SECONDS);
+    assert_eq!(show.state.stage.lab.timeline().now().since(start), SEVEN_SECONDS);
     assert_eq!(line(&show.state), "run 7s");
 }
 
@@ -108,10 +111,10 @@ fn each_typed_wait_is_one_slide_whatever_happens_in_it() {
     for before in [&[][..], &["put pet dog"], &["isolate n1"], &all_down[..2], &all_down] {
         let mut tab = typed(before);
         for wait in ["run 2s", "run 0.5s", "run 2s"] {
-            let (count, start) = (captions(&tab).len(), tab.state.lab.timeline().now());
+            let (count, start) = (captions(&tab).len(), tab.state.stage.lab.timeline().now());
             tab.type_line(wait);
             assert_eq!((captions(&tab).len(), &*line(&tab.state)), (count + 1, wait), "{before:?}");
-            assert!(tab.state.lab.timeline().now() > start);
+            assert!(tab.state.stage.lab.timeline().now() > start);
         }
 
         let deck = tab.deck();
@@ -151,7 +154,7 @@ fn the_waits_of_a_run_are_offered_and_ticked_while_a_lease_runs_down() {
 fn a_playhead_in_a_wait_ends_a_slide_there() {
     let mut tab = Tab::led();
     tab.script("lease grant 10; run 7s");
-    let timeline = tab.state.lab.timeline();
+    let timeline = tab.state.stage.lab.timeline();
     let playhead = timeline.now().since(Time::from_ms(4000));
     tab.script(&format!("seek {playhead}"));
     tab.make_demo();
@@ -164,7 +167,7 @@ fn a_wait_begins_at_the_end_of_the_last_slide_whatever_the_clock_does() {
         let mut tab = with_lease();
         tab.lesson(LessonMsg::Again);
         tab.wait(500.0);
-        tab.state.lab.clock.playback.resumes = was_stopped_by_page;
+        tab.state.stage.lab.clock.playback.resumes = was_stopped_by_page;
         tab.type_line("run 1s");
         assert_eq!(waits(&tab), [("run 7s".into(), true), ("run 1s".into(), true)]);
     }
@@ -196,7 +199,7 @@ fn unchecked_slides_at_the_end_stay_with_their_captions() {
 #[test]
 fn a_command_that_became_a_slide_leaves_no_earlier_run() {
     let tab = typed(&["put a 1", "put b 2", "put c 3"]);
-    assert!(tab.state.earlier_runs().iter().all(|run| run.step.is_none()));
+    assert!(tab.earlier_runs().iter().all(|run| run.step.is_none()));
 }
 
 #[test]

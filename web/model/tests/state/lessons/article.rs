@@ -7,10 +7,11 @@ use model::{
     state::{
         State,
         lesson::{
-            figure::{Control, FigureRun, Stop},
+            figure::{FigureRun, Stop},
             session::Phase,
         },
         msg::{ArticleMsg, LessonMsg, Msg},
+        stage::figure::Control,
         ui::level::Level,
     },
 };
@@ -20,7 +21,7 @@ fn send(tab: &mut Tab, msg: ArticleMsg) {
 }
 
 fn control(tab: &Tab) -> Control {
-    tab.state.figure_control().expect("a lesson is open")
+    tab.state.stage.figure_control().expect("a lesson is open")
 }
 
 fn slide_to_end(tab: &mut Tab) {
@@ -29,7 +30,8 @@ fn slide_to_end(tab: &mut Tab) {
 
 /// Describes a figure's run, its playhead and its answers.
 fn figure(state: &State) -> String {
-    let (timeline, session) = (state.lab.timeline(), state.guide.session().expect("a lesson"));
+    let (timeline, session) =
+        (state.stage.lab.timeline(), state.stage.guide.session().expect("a lesson"));
     let answers = &session.answers;
     format!(
         "{:x} at {} {}, {:?} {:?} {:?} {:?}",
@@ -39,7 +41,7 @@ fn figure(state: &State) -> String {
         answers.guess,
         answers.correct_choices,
         answers.reached,
-        state.figure_control()
+        state.stage.figure_control()
     )
 }
 
@@ -61,18 +63,18 @@ fn only_a_lesson_outside_a_presentation_and_a_frame_is_an_article() {
         ("lesson=partition", false),
         ("lesson=glossary.4", false),
     ] {
-        assert_eq!(Tab::open(address).state.is_article(), is_article, "{address}");
+        assert_eq!(Tab::open(address).state.stage.is_article(), is_article, "{address}");
     }
 
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("exam.md".into(), EXAM.into()));
-    assert!(tab.state.is_article());
+    assert!(tab.state.stage.is_article());
 }
 
 #[test]
 fn scrolling_changes_only_the_address_and_the_place() {
     let mut tab = Tab::open("lesson=07-taken-back.2");
-    let (before, jumps) = (figure(&tab.state), tab.state.article.jumps);
+    let (before, jumps) = (figure(&tab.state), tab.state.stage.article.jumps);
     for section in [2, 3] {
         scroll_to(&mut tab, section);
     }
@@ -80,7 +82,7 @@ fn scrolling_changes_only_the_address_and_the_place() {
     assert_eq!(tab.address(), "lesson=07-taken-back.4");
     assert_eq!(tab.window.past.borrow().len(), 1);
     assert_eq!(tab.state.library.progress.step_in("07-taken-back"), Some(3));
-    assert_eq!((figure(&tab.state), tab.state.article.jumps), (before, jumps));
+    assert_eq!((figure(&tab.state), tab.state.stage.article.jumps), (before, jumps));
 
     scroll_to(&mut tab, 6);
     assert!(tab.state.library.progress.has_read("07-taken-back"));
@@ -91,11 +93,11 @@ fn a_shared_link_is_to_the_figure_in_use_and_a_reload_to_the_place() {
     let mut tab = Tab::open("lesson=07-taken-back.4");
     tab.type_line("put mine 1");
     scroll_to(&mut tab, 0);
-    let link = tab.state.link_with_run().expect("a link");
+    let link = tab.state.links().link_with_run().expect("a link");
     assert!(link.contains("lesson=07-taken-back.4."), "{link}");
 
     tab.reload();
-    assert_eq!(tab.state.figure_in_use(), Some(0));
+    assert_eq!(tab.state.stage.figure_in_use(), Some(0));
     // the first step has two side figures
     send(&mut tab, ArticleMsg::Use(5));
     assert!(tab.session().answers.has_acted);
@@ -107,14 +109,17 @@ fn a_figure_waits_for_its_button_which_pauses_and_plays_again() {
     tab.wait(5000.0);
     let waiting = control(&tab);
     assert!(!waiting.is_playing && waiting.stop == 0 && waiting.stops.len() > 3, "{waiting:?}");
-    assert_eq!(Caption::new(&tab.state, &waiting), Caption::Commands("put pet cat".into()));
+    assert_eq!(Caption::new(&tab.state.stage, &waiting), Caption::Commands("put pet cat".into()));
 
     send(&mut tab, ArticleMsg::Press);
     tab.wait(2000.0);
     send(&mut tab, ArticleMsg::Press);
     let paused = control(&tab);
     assert!(!paused.is_playing && !paused.is_over && paused.stop > 0, "{paused:?}");
-    assert!(matches!(Caption::new(&tab.state, &paused), Caption::Appended(_) | Caption::Step(_)));
+    assert!(matches!(
+        Caption::new(&tab.state.stage, &paused),
+        Caption::Appended(_) | Caption::Step(_)
+    ));
 
     send(&mut tab, ArticleMsg::Press);
     tab.wait(30_000.0);
@@ -134,10 +139,10 @@ fn without_a_direction_to_play_only_a_question_or_a_task_has_a_button() {
 #[test]
 fn an_early_guess_plays_the_commands_and_then_the_result() {
     let mut tab = Tab::open("lesson=build-etcd.2");
-    let start = tab.state.lab.timeline().cursor();
+    let start = tab.state.stage.lab.timeline().cursor();
     send(&mut tab, ArticleMsg::Guess(Some(0)));
     let asked_at = tab.session().answers.plan.expect("a result").start;
-    assert!(tab.state.lab.timeline().cursor() < asked_at);
+    assert!(tab.state.stage.lab.timeline().cursor() < asked_at);
     assert_eq!(tab.session().phase(), Phase::ShowingResult);
 
     assert_eq!(tab.session().verdict(), Some(&vec![false, true, false]));
@@ -149,7 +154,7 @@ fn an_early_guess_plays_the_commands_and_then_the_result() {
     assert_eq!(tab.session().answers.correct_choices, Some(vec![false, true, false]));
 
     send(&mut tab, ArticleMsg::Slide(0));
-    assert_eq!(tab.state.lab.timeline().cursor(), start);
+    assert_eq!(tab.state.stage.lab.timeline().cursor(), start);
 }
 
 #[test]
@@ -160,7 +165,7 @@ fn a_story_has_the_same_slider_up_to_the_step_that_its_section_names() {
     assert!(stops.iter().all(|stop| matches!(stop, Stop::Story(_))));
 
     send(&mut tab, ArticleMsg::Slide(0));
-    assert_eq!(tab.state.guide.story_cursor().map(|it| it.done), Some(1));
+    assert_eq!(tab.state.stage.guide.story_cursor().map(|it| it.done), Some(1));
     assert_eq!(control(&tab).stops, stops);
 }
 
@@ -201,7 +206,7 @@ fn a_result_that_is_left_while_it_plays_gets_its_marks() {
 
     for state in [&tab.state, &tab.beside("lesson=build-etcd.1").state] {
         let still = state.still(12).expect("a still");
-        let answers = &still.guide.session().expect("a lesson").answers;
+        let answers = &still.stage.guide.session().expect("a lesson").answers;
         assert_eq!(answers.guess, Some(1));
         assert_eq!(answers.correct_choices, Some(vec![false, true, false]));
     }
@@ -228,16 +233,16 @@ fn a_figure_goes_to_play_which_keeps_the_earlier_run_and_back_returns() {
     tab.script("put precious work");
     tab.visit("lesson=build-etcd.7");
     slide_to_end(&mut tab);
-    let (before, jumps) = (figure(&tab.state), tab.state.article.jumps);
-    let actions = tab.state.lab.timeline().acts_in_all();
+    let (before, jumps) = (figure(&tab.state), tab.state.stage.article.jumps);
+    let actions = tab.state.stage.lab.timeline().acts_in_all();
 
     send(&mut tab, ArticleMsg::TakeToPlay);
-    assert!(tab.state.mode().is_free_play() && tab.state.ui.level == Level::Rows);
-    assert_eq!(tab.state.lab.timeline().acts_in_all(), actions);
+    assert!(tab.state.stage.mode().is_free_play() && tab.state.stage.ui.level == Level::Rows);
+    assert_eq!(tab.state.stage.lab.timeline().acts_in_all(), actions);
     assert_eq!(tab.earlier(), [1]);
 
     tab.back();
-    assert_eq!((figure(&tab.state), tab.state.article.jumps), (before, jumps));
+    assert_eq!((figure(&tab.state), tab.state.stage.article.jumps), (before, jumps));
 }
 
 #[test]
@@ -249,14 +254,14 @@ fn present_begins_at_the_readers_section_and_returns_to_its_slide() {
 
     tab.lesson(LessonMsg::Go(3));
     tab.send(Msg::Present);
-    assert_eq!((tab.state.figure_in_use(), tab.state.article.section), (Some(5), 3));
+    assert_eq!((tab.state.stage.figure_in_use(), tab.state.stage.article.section), (Some(5), 3));
 }
 
 #[test]
 fn a_task_offers_the_verb_that_it_needs() {
     let tab = Tab::open("lesson=build-etcd.6");
-    assert_eq!(tab.state.offered_verbs(), [Verb::Put]);
-    assert_eq!(tab.state.composed(), "put pet owl");
+    assert_eq!(tab.state.stage.prompt().offered_verbs(), [Verb::Put]);
+    assert_eq!(tab.state.stage.prompt().composed(), "put pet owl");
 }
 
 #[test]
@@ -279,7 +284,7 @@ fn captions<T>(address: &str, describe: impl Fn(Caption) -> Option<T>) -> Vec<T>
 fn captions_at_stops<T>(mut tab: Tab, describe: impl Fn(Caption) -> Option<T>) -> Vec<T> {
     let stops = (0..control(&tab).stops.len()).filter_map(|stop| {
         send(&mut tab, ArticleMsg::Slide(stop));
-        describe(Caption::new(&tab.state, &control(&tab)))
+        describe(Caption::new(&tab.state.stage, &control(&tab)))
     });
     stops.collect()
 }
@@ -335,7 +340,10 @@ fn a_command_of_several_requests_is_not_told_as_its_first() {
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("lock.md".into(), text.into()));
     send(&mut tab, ArticleMsg::Slide(1));
-    assert_eq!(Caption::new(&tab.state, &control(&tab)), Caption::Commands("c2: lock door".into()));
+    assert_eq!(
+        Caption::new(&tab.state.stage, &control(&tab)),
+        Caption::Commands("c2: lock door".into())
+    );
 }
 
 #[test]
@@ -351,6 +359,6 @@ fn the_remote_goes_through_a_result_that_names_no_step_of_its_story_from_the_sta
 
     for done in 2..=6 {
         tab.send(tab.state.remote(true).expect("the remote does something"));
-        assert_eq!(tab.state.guide.story_cursor().map(|it| it.done), Some(done));
+        assert_eq!(tab.state.stage.guide.story_cursor().map(|it| it.done), Some(done));
     }
 }

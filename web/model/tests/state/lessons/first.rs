@@ -9,13 +9,13 @@ const PLAYED_MS: f64 = 30_000.0;
 #[test]
 fn the_trouble_waits_for_its_button_and_the_clock_stops_after_it() {
     let mut tab = Tab::open("lesson=build-etcd.5");
-    let leader = |tab: &Tab| tab.state.lab.timeline().world().leader();
+    let leader = |tab: &Tab| tab.state.stage.lab.timeline().world().leader();
     tab.wait(PLAYED_MS);
     assert!(tab.session().phase() == Phase::BeforeTrouble && leader(&tab).is_some());
 
     tab.lesson(LessonMsg::Cause);
     tab.wait(PLAYED_MS);
-    assert!(tab.session().phase() != Phase::BeforeTrouble && !tab.state.is_playing());
+    assert!(tab.session().phase() != Phase::BeforeTrouble && !tab.state.stage.is_playing());
     assert_eq!(leader(&tab), None, "the election is the question's answer");
 }
 
@@ -30,5 +30,5 @@ fn a_reload_keeps_the_guess_and_gives_nothing_away() {
     tab.wait(PLAYED_MS);
 
     assert_eq!(tab.session().answers.guess, Some(1));
-    assert_eq!(tab.state.lab.timeline().world().leader(), None);
+    assert_eq!(tab.state.stage.lab.timeline().world().leader(), None);
 }

@@ -23,12 +23,12 @@ fn has_zebra(tab: &mut Tab) -> bool {
 #[test]
 fn share_gives_the_section_on_the_screen_without_your_work() {
     let mut tab = with_work();
-    assert_eq!(tab.state.link_to_share(), Ok(format!("lesson={TASK}")));
-    assert!(has_zebra(&mut Tab::open(&tab.state.link_with_run().expect("an answer"))));
+    assert_eq!(tab.state.links().link_to_share(), Ok(format!("lesson={TASK}")));
+    assert!(has_zebra(&mut Tab::open(&tab.state.links().link_with_run().expect("an answer"))));
 
     tab.send(Msg::Article(ArticleMsg::Scrolled(0)));
-    assert_eq!(tab.state.link_to_share().ok(), Some("lesson=07-taken-back.1".into()));
-    assert_eq!(tab.state.shortest_link(), tab.state.link_to_share().ok());
+    assert_eq!(tab.state.links().link_to_share().ok(), Some("lesson=07-taken-back.1".into()));
+    assert_eq!(tab.state.links().shortest_link(), tab.state.links().link_to_share().ok());
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn a_teachers_link_doesnt_have_their_solution() {
     tab.lesson(LessonMsg::Go(task.expect("a task")));
     tab.lesson(LessonMsg::Solve);
 
-    for link in [tab.state.link_to_share().ok(), tab.state.shortest_link()] {
+    for link in [tab.state.links().link_to_share().ok(), tab.state.links().shortest_link()] {
         let student = Tab::open(&link.expect("a link"));
         assert_eq!(Some(student.session().step), task);
         assert_ne!(student.session().phase(), Phase::Solved);
@@ -54,11 +54,11 @@ fn the_address_and_a_reload_follow_the_reader_to_a_side_figure() {
     let address = format!("lesson=16-lease-ttl.{}&figure={}", side.step + 1, side.side + 1);
     assert_eq!(tab.address(), address);
 
-    let jumps = tab.state.article.jumps;
+    let jumps = tab.state.stage.article.jumps;
     tab.send(Msg::Speak("zh-Hans"));
-    assert_eq!(tab.state.article.jumps, jumps, "a translation doesn't scroll to a heading");
+    assert_eq!(tab.state.stage.article.jumps, jumps, "a translation doesn't scroll to a heading");
     tab.reload();
-    assert_eq!(tab.state.figure_in_sight(), Some(side.figure_index()));
+    assert_eq!(tab.state.stage.figure_in_sight(), Some(side.figure_index()));
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn forgetting_can_be_undone_also_after_a_reload_and_new_work() {
     tab.beside(&format!("lesson={TASK}")).script("put mine yak");
     tab.lesson(LessonMsg::UndoForget);
     assert!(tab.beside(&format!("lesson={TASK}")).script("get mine").contains("yak"));
-    tab.send(Msg::BringBack(Some(tab.state.earlier_runs()[0].id)));
+    tab.send(Msg::BringBack(Some(tab.earlier_runs()[0].id)));
     assert!(has_zebra(&mut tab));
 }
 
@@ -106,16 +106,16 @@ fn a_step_offers_the_work_that_a_release_has_displaced() {
     tab.window.profile.storage.borrow_mut().insert(name, work.to_string());
 
     let mut reader = tab.beside("lesson=07-taken-back.1");
-    assert_eq!(reader.state.offered_run(), None);
+    assert_eq!(reader.offered(), None);
     let figure = reader.session().at(3).figure_index();
     reader.send(Msg::Article(ArticleMsg::Scrolled(figure)));
-    assert!(reader.state.offered_run().is_some());
+    assert!(reader.offered().is_some());
 
     let mut later = tab.beside(&format!("lesson={TASK}"));
-    assert_eq!(later.state.earlier_runs()[0].step.as_ref().map(|step| step.number), Some(4));
-    later.send(Msg::BringBack(Some(later.state.offered_run().expect("it's still offered"))));
+    assert_eq!(later.earlier_runs()[0].step.as_ref().map(|step| step.number), Some(4));
+    later.send(Msg::BringBack(Some(later.offered().expect("it's still offered"))));
     assert!(has_zebra(&mut later));
-    assert_eq!(tab.beside(&format!("lesson={TASK}")).state.offered_run(), None);
+    assert_eq!(tab.beside(&format!("lesson={TASK}")).offered(), None);
 }
 
 #[test]

@@ -12,7 +12,7 @@ const POWER: &str = "lesson=build-etcd.2&figure=2";
 const WATCH: &str = "lesson=build-etcd.13&figure=2";
 
 fn digest(tab: &Tab) -> u64 {
-    tab.state.lab.timeline().world().digest()
+    tab.state.stage.lab.timeline().world().digest()
 }
 
 fn place(tab: &Tab) -> (String, Option<usize>) {
@@ -37,8 +37,8 @@ fn a_position_shows_at_once_what_its_commands_do_when_typed() {
 
         assert_eq!(digest(&tab), typed.world().digest(), "{ms} ms");
         assert!(
-            !tab.state.is_playing()
-                && tab.state.figure_control().is_some_and(|it| it.run.is_none())
+            !tab.state.stage.is_playing()
+                && tab.state.stage.figure_control().is_some_and(|it| it.run.is_none())
         );
     }
     assert_eq!(tab.earlier(), [0; 0], "no position is the reader's own run");
@@ -74,14 +74,14 @@ fn a_link_to_a_figure_or_a_position_that_is_gone_opens_what_is_nearest() {
 #[test]
 fn a_knob_keeps_its_position_while_another_figure_is_in_use_and_no_step_notices() {
     let mut tab = Tab::open(POWER);
-    let knob = tab.state.figure_in_use().expect("a figure");
+    let knob = tab.state.stage.figure_in_use().expect("a figure");
     tab.lesson(LessonMsg::Knob(5));
     let shown = digest(&tab);
 
     tab.send(Msg::Article(ArticleMsg::Use(knob + 1)));
     assert_eq!(digest(&tab), digest(&Tab::open("lesson=build-etcd.3")));
     let still = tab.state.still(knob).expect("a still");
-    assert_eq!(still.lab.timeline().world().digest(), shown);
+    assert_eq!(still.stage.lab.timeline().world().digest(), shown);
 
     tab.send(Msg::Article(ArticleMsg::Use(knob)));
     assert_eq!((place(&tab), digest(&tab)), (("2-2".into(), Some(5)), shown));
@@ -126,7 +126,7 @@ fn a_remote_goes_through_the_side_figures_and_every_position() {
 #[test]
 fn a_task_in_a_side_figure_has_its_own_work_and_its_own_answer() {
     let mut tab = Tab::open(WATCH);
-    assert_eq!(tab.state.composed(), "c3: watch pet --endpoints=n2");
+    assert_eq!(tab.state.stage.prompt().composed(), "c3: watch pet --endpoints=n2");
     tab.type_line("watch pet --rev=5");
     tab.wait(30_000.0);
     assert_eq!(tab.session().phase(), Phase::Solved);

@@ -76,7 +76,7 @@ fn an_untouched_lesson_stores_only_the_readers_place() {
 #[test]
 fn starting_a_step_again_moves_the_work_to_the_earlier_runs() {
     let mut tab = solved();
-    let actions = tab.state.lab.timeline().acts_in_all();
+    let actions = tab.state.stage.lab.timeline().acts_in_all();
     tab.lesson(LessonMsg::Again);
     let later = tab.beside(TASK);
     assert_eq!(later.screen(), Tab::open(TASK).screen());
@@ -92,7 +92,7 @@ fn two_tabs_at_one_task_lose_neither_work() {
     one.send(Msg::Remember); // closing the idle tab doesn't bring its older work back
     let later = one.beside(TASK);
     assert_eq!(later.session().phase(), Phase::Solved);
-    assert_eq!(later.earlier(), [one.state.lab.timeline().acts_in_all()]);
+    assert_eq!(later.earlier(), [one.state.stage.lab.timeline().acts_in_all()]);
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn without_storage_the_work_lasts_as_long_as_the_page_and_the_page_says_so() {
     assert_eq!(tab.notice(), Some(Noticed::NoStorage));
     tab.lesson(LessonMsg::Back);
     tab.lesson(LessonMsg::On);
-    assert!(tab.session().phase() == Phase::Solved && tab.state.is_fleeting());
+    assert!(tab.session().phase() == Phase::Solved && tab.is_fleeting());
 }
 
 #[test]
@@ -172,7 +172,7 @@ fn a_link_that_is_cut_anywhere_in_its_lesson_says_so() {
     for cut in (first..link.len()).map(|end| &link[..end]).chain([of_earlier_release]) {
         let tab = Tab::open(cut);
         assert_eq!(tab.notice(), Some(Noticed::Torn(Torn::Cut)), "{cut}");
-        assert!(!tab.state.lab.has_actions());
+        assert!(!tab.state.stage.lab.has_actions());
     }
 }
 
@@ -246,7 +246,7 @@ fn the_last_write_of_the_short_course_needs_no_crashed_follower() {
             }
         }
 
-        let world = tab.state.lab.timeline().world();
+        let world = tab.state.stage.lab.timeline().world();
         let followers: Vec<_> =
             world.machine_ids().filter(|id| Some(*id) != world.leader()).collect();
         tab.script(&format!("crash {}", followers[follower]));
@@ -258,18 +258,19 @@ fn the_last_write_of_the_short_course_needs_no_crashed_follower() {
 fn a_task_only_says_that_the_clock_is_stopped_while_it_is() {
     for start in [Msg::NewCluster(3), Msg::Play] {
         let mut tab = Tab::open(TASK);
-        assert!(tab.state.waits_for_reader());
+        assert!(tab.state.stage.waits_for_reader());
 
         tab.send(start);
-        assert!(tab.state.is_playing() && !tab.state.waits_for_reader());
+        assert!(tab.state.stage.is_playing() && !tab.state.stage.waits_for_reader());
     }
 }
 
 #[test]
 fn a_goal_is_not_reached_any_more_when_its_history_is_gone() {
-    let is_done = |tab: &Tab| tab.state.guide.session().expect("a lesson").phase() == Phase::Solved;
+    let is_done =
+        |tab: &Tab| tab.state.stage.guide.session().expect("a lesson").phase() == Phase::Solved;
     let mut tab = Tab::open("lesson=07-taken-back.4");
-    let begun = tab.state.lab.timeline().cursor();
+    let begun = tab.state.stage.lab.timeline().cursor();
     tab.lesson(LessonMsg::Solve);
     tab.send(Msg::Seek(begun));
     assert!(is_done(&tab));
@@ -281,10 +282,10 @@ fn a_goal_is_not_reached_any_more_when_its_history_is_gone() {
 #[test]
 fn a_link_to_a_missing_step_or_lesson_opens_the_nearest_page() {
     let mut tab = Tab::open("lesson=07-taken-back.99");
-    assert_eq!(tab.state.guide.session().map(|it| it.step + 1), Some(7));
+    assert_eq!(tab.state.stage.guide.session().map(|it| it.step + 1), Some(7));
 
     tab.visit("lesson=no-such-lesson.1");
-    assert_eq!(tab.state.ui.learn, Some(Default::default()));
+    assert_eq!(tab.state.stage.ui.learn, Some(Default::default()));
 }
 
 #[test]
@@ -300,7 +301,7 @@ fn the_readers_own_run_survives_opening_several_lessons() {
     tab.lesson(LessonMsg::Visit("01-three-machines".into(), 0));
     tab.script("isolate n1");
     tab.reload();
-    assert!(tab.state.guide.session().is_some());
+    assert!(tab.state.stage.guide.session().is_some());
     tab.lesson(LessonMsg::Leave);
     assert_eq!(tab.script("get precious"), "precious\nwork");
 }

@@ -24,12 +24,12 @@ fn slide(lines: &str) -> Tab {
     let mut tab = Tab::open("");
     tab.lesson(LessonMsg::File("a.md".into(), text.into_bytes()));
     tab.send(Msg::Present);
-    assert!(tab.state.mode().is_figure, "{:?}", tab.notice());
+    assert!(tab.state.stage.mode().is_figure, "{:?}", tab.notice());
     tab
 }
 
 fn line(tab: &Tab) -> String {
-    let lab = &tab.state.lab;
+    let lab = &tab.state.stage.lab;
     let running =
         Vec::from_iter(lab.owed().iter().map(|it| it.block).filter(|it| it.terminal == FIRST));
     let scrollback = &lab.terminals.scrollback;
@@ -95,15 +95,15 @@ fn the_picture_only_changes_for_what_it_cannot_show() {
         ("show: programs", "crash n1", None),
     ] {
         let mut tab = slide(lines);
-        let before = tab.state.ui.level;
+        let before = tab.state.stage.ui.level;
         tab.type_line(command);
-        let shown = (tab.state.ui.level, tab.state.mode().is_figure);
+        let shown = (tab.state.stage.ui.level, tab.state.stage.mode().is_figure);
         assert_eq!(shown, (kept.unwrap_or(Level::Cluster), kept.is_some()), "{lines}: {command}");
 
         let back = tab.state.remote(true).expect("PageDown returns");
         tab.send(back);
-        assert!(tab.state.mode().is_figure && !tab.state.mode().is_on_detour);
-        assert_eq!(tab.state.ui.level, before, "{lines}: {command}");
+        assert!(tab.state.stage.mode().is_figure && !tab.state.stage.mode().is_on_detour);
+        assert_eq!(tab.state.stage.ui.level, before, "{lines}: {command}");
     }
 }
 
@@ -111,18 +111,24 @@ fn the_picture_only_changes_for_what_it_cannot_show() {
 fn a_slides_own_fault_does_not_change_its_picture() {
     let mut tab = slide("lab: crash n2\nshow: inside n1");
     tab.type_line("run 100ms");
-    assert_eq!((tab.state.ui.level, tab.state.member()), (Level::Member, Some(MachineId(1))));
+    assert_eq!(
+        (tab.state.stage.ui.level, tab.state.stage.member()),
+        (Level::Member, Some(MachineId(1)))
+    );
 }
 
 #[test]
 fn an_example_inside_a_member_shows_an_election_and_returns() {
     let mut tab = Tab::open("story=put.n1.3&hall");
     tab.type_line("crash leader");
-    assert_eq!(tab.state.ui.level, Level::Cluster);
+    assert_eq!(tab.state.stage.ui.level, Level::Cluster);
 
     let back = tab.state.remote(true).expect("PageDown returns");
     tab.send(back);
-    assert_eq!((tab.state.ui.level, tab.address()), (Level::Member, "story=put.n1.3&hall".into()));
+    assert_eq!(
+        (tab.state.stage.ui.level, tab.address()),
+        (Level::Member, "story=put.n1.3&hall".into())
+    );
 }
 
 #[test]
@@ -175,5 +181,5 @@ fn a_late_answer_does_not_take_the_place_of_the_repair_that_led_to_it() {
 fn help_on_a_slide_leaves_the_picture_its_room() {
     let mut tab = Tab::open("hall");
     tab.type_line("help");
-    assert!(!tab.state.ui.shows_terminal());
+    assert!(!tab.state.stage.ui.shows_terminal());
 }

@@ -14,11 +14,9 @@ use model::{
     present::{caption::Caption, figure::FigurePlan},
     state::{
         State,
-        lesson::{
-            figure::{Control, FigureRun},
-            session::LessonSession,
-        },
+        lesson::{figure::FigureRun, session::LessonSession},
         msg::{ArticleMsg, Msg},
+        stage::figure::Control,
     },
     text::Words,
 };
@@ -73,27 +71,28 @@ impl Deref for Figure {
 impl Figure {
     /// Returns the figure of the open step.
     pub fn new(words: Words, state: &State, frame: &Frame, parts: FigureParts) -> Option<Figure> {
-        let (session, control) = (state.file_session()?, state.figure_control()?);
-        let caption = Caption::new(state, &control);
+        let (session, control) = (state.stage.file_session()?, state.stage.figure_control()?);
+        let caption = Caption::new(&state.stage, &control);
         let is_command = matches!(caption, Caption::Commands(_));
         let caption = (caption_text(words, state, caption, &parts.headline), is_command);
 
-        let (answers, omitted) = (&session.answers, model::present::stage::omitted(state));
+        let (answers, omitted) = (&session.answers, model::present::stage::omitted(&state.stage));
         let is_touched = session.is_taken_over() || answers.is_solved;
-        let is_quoted = session.is_at_rest(&state.lab) && !state.ui.is_chosen && !is_touched;
+        let is_quoted =
+            session.is_at_rest(&state.stage.lab) && !state.stage.ui.is_chosen && !is_touched;
         let found =
-            if is_quoted { quotes::find(session, state.lab.timeline()) } else { Vec::new() };
+            if is_quoted { quotes::find(session, state.stage.lab.timeline()) } else { Vec::new() };
         Some(Figure(Rc::new(Snapshot {
             session: session.without_run(),
             parts,
-            height: state.ui.stage.height as i32,
+            height: state.stage.ui.stage.height as i32,
             members: frame.members.iter().map(|it| MemberLook::new(it, omitted)).collect(),
             task: TaskStatus::new(state, session),
             control,
             caption,
             quotes: (!found.is_empty()).then(|| quotes::cards(words, &found)),
-            time_axis: time_axis(words, state),
-            can_reset: is_touched || answers.plan.is_some() || state.ui.is_chosen,
+            time_axis: time_axis(words, &state.stage),
+            can_reset: is_touched || answers.plan.is_some() || state.stage.ui.is_chosen,
         })))
     }
 
@@ -123,7 +122,7 @@ pub fn caption_text(words: Words, state: &State, caption: Caption, headline: &st
         Caption::Gets(TERMINAL, reply, pet) => text.you_get(reply, pet),
         Caption::Gets(client, reply, pet) => {
             let mut names =
-                state.lesson_session().into_iter().flat_map(|it| &it.lesson.client_names);
+                state.stage.lesson_session().into_iter().flat_map(|it| &it.lesson.client_names);
             let name = names.find(|(id, _)| *id == client).map(|(_, name)| name.clone());
             text.client_gets(reply, &name.unwrap_or_else(|| format!("c{client}")), pet)
         }
@@ -133,7 +132,7 @@ pub fn caption_text(words: Words, state: &State, caption: Caption, headline: &st
         Caption::Saved(member) => text.saved(member),
         Caption::Appended(member) => text.added_to_log(member),
         Caption::Applied(member) => text.applied_to_store(member),
-        Caption::StoryStep => story::sentences(words, state).unwrap_or_default().0,
+        Caption::StoryStep => story::sentences(words, &state.stage).unwrap_or_default().0,
         Caption::Stopped => words.lesson.stopped.into(),
         Caption::Headline => headline.into(),
     }

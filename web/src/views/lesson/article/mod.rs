@@ -43,22 +43,22 @@ pub struct Figures {
 impl Figures {
     /// Returns the places of an article's figures, none of which is drawn.
     pub fn new(state: &State, width: i32) -> Figures {
-        let plans = state.lesson_session().map(FigurePlan::of_lesson).unwrap_or_default();
+        let plans = state.stage.lesson_session().map(FigurePlan::of_lesson).unwrap_or_default();
         Figures { drawn: vec![None; plans.len()], plans: plans.into(), width }
     }
 }
 
 /// The open lesson.
 pub fn article(words: Words, state: &State, figures: Figures, on: &Callback<Msg>) -> Html {
-    let Some(session) = state.lesson_session() else { return Html::default() };
+    let Some(session) = state.stage.lesson_session() else { return Html::default() };
     let next = state.library.after(&session.lesson.name).map(|lesson| lesson.title.clone());
-    let quote = state.article.quote.as_ref().filter(|it| it.lesson == session.lesson.name);
+    let quote = state.stage.article.quote.as_ref().filter(|it| it.lesson == session.lesson.name);
     let quoted = quote.map(|it| (it.step, it.side));
     let place = scroll::Place {
-        figure: state.figure_in_sight().unwrap_or_default(),
+        figure: state.stage.figure_in_sight().unwrap_or_default(),
         quote: quote.map(|it| it.sentence.clone()).filter(|it| !it.is_empty()),
-        jumps: state.article.jumps,
-        text: state.article_edition(),
+        jumps: state.stage.article.jumps,
+        text: state.stage.article_edition(),
     };
     html! { <Article {words} session={session.clone()} {figures} {next} {place} {quoted} {on} /> }
 }

@@ -51,7 +51,7 @@ impl PaperProps {
     /// Returns `None` where the browser should print the page as it is.
     pub fn of_open_lesson(words: Words, state: &State) -> Option<PaperProps> {
         let session = state.printed_lesson()?;
-        let is_whole = !session.is_looked_up() && !state.is_embedded;
+        let is_whole = !session.is_looked_up() && !state.stage.ui.is_embedded;
         let below_figure = Callback::from(|_| Html::default());
         is_whole.then_some(PaperProps { words, session, below_figure })
     }
@@ -86,7 +86,7 @@ pub fn Paper(PaperProps { words, session, below_figure }: &PaperProps) -> Html {
         let question = answers.len();
         answers.extend(step.goal.as_ref().map(|goal| solution(words, goal)));
 
-        room = room.saturating_sub(state.map_or(0, |it| it.lab.timeline().head()));
+        room = room.saturating_sub(state.map_or(0, |it| it.stage.lab.timeline().head()));
         let more = below_figure.emit((untouched.step, untouched.side));
         let below_figure = html! { <>{ outcomes }{ more }</> };
         let medium = Medium::Paper { question, task: answers.len(), below_figure };
@@ -105,7 +105,7 @@ fn other_outcomes(
     width: i32,
     room: &mut MomentId,
 ) -> Html {
-    let Some(knob) = state.lesson_session().and_then(LessonSession::knob).cloned() else {
+    let Some(knob) = state.stage.lesson_session().and_then(LessonSession::knob).cloned() else {
         return Html::default();
     };
     let mut before = draw(words, state, plan, width);
@@ -118,7 +118,7 @@ fn other_outcomes(
         }
 
         state.update(Msg::Lesson(LessonMsg::Knob(index)), 0.0);
-        *room = room.saturating_sub(state.lab.timeline().head());
+        *room = room.saturating_sub(state.stage.lab.timeline().head());
         let figure = draw(words, state, plan, width);
         let picture = |figure: &Option<Figure>| figure.as_ref().map(|it| it.parts.picture.clone());
         if lines[0] != lines[1] || picture(&figure) != picture(&before) {
@@ -130,24 +130,26 @@ fn other_outcomes(
 }
 
 fn draw(words: Words, state: &State, plan: &FigurePlan, width: i32) -> Option<Figure> {
-    let height = if state.is_article() { size::height(plan, None, width) } else { STAGE_HEIGHT };
+    let height =
+        if state.stage.is_article() { size::height(plan, None, width) } else { STAGE_HEIGHT };
     let picture = Html::from_html_unchecked(picture(words, state, (width, height))?.into());
     let parts = FigureParts { picture, ..FigureParts::default() };
-    Figure::new(words, state, &cluster::frame(state.lab.timeline()), parts)
+    Figure::new(words, state, &cluster::frame(state.stage.lab.timeline()), parts)
 }
 
 /// Draws the open step as SVG that needs no script. The ring stands in for a tool.
 pub fn picture(words: Words, state: &State, size: (i32, i32)) -> Option<String> {
     let mut painter = FigurePainter::new(words, Theme::estimated());
-    let mut scene = painter.scene(state, size).unwrap_or_else(|| painter.members(state, size));
-    let timeline = state.lab.timeline();
-    spotlight::add(words, &mut scene, &Highlight::of_step(state)?, timeline.world());
-    let omitted = model::present::stage::omitted(state);
+    let mut scene =
+        painter.scene(&state.stage, size).unwrap_or_else(|| painter.members(&state.stage, size));
+    let timeline = state.stage.lab.timeline();
+    spotlight::add(words, &mut scene, &Highlight::of_step(&state.stage)?, timeline.world());
+    let omitted = model::present::stage::omitted(&state.stage);
     scene.recolor_terms(|term| omitted.color_of(term));
     scene.freeze();
 
     // `markup` escapes every word, and a lesson may come from a stranger
-    Some(markup(&scene, state.file_session()?.title()))
+    Some(markup(&scene, state.stage.file_session()?.title()))
 }
 
 fn answer(

@@ -8,7 +8,7 @@ use crate::browser::{
 };
 use gloo_events::EventListener;
 use model::state::{
-    lesson::article::Edition,
+    article::Edition,
     msg::{ArticleMsg, Msg},
     storage::device::{Device, Shelf},
 };

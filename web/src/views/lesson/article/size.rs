@@ -10,7 +10,7 @@ use figures::{
 use model::{
     present::figure::FigurePlan,
     state::{
-        State,
+        stage::Stage,
         ui::{Room, level::Level},
     },
 };
@@ -87,8 +87,8 @@ pub fn height(plan: &FigurePlan, chosen: Option<Level>, width: i32) -> i32 {
 }
 
 /// Gives a state's stage the size of its figure.
-pub fn fit_stage(state: &mut State, plan: &FigurePlan, width: i32) {
-    let chosen = state.ui.is_chosen.then_some(state.ui.level);
+pub fn fit_stage(stage: &mut Stage, plan: &FigurePlan, width: i32) {
+    let chosen = stage.ui.is_chosen.then_some(stage.ui.level);
     let room = Room::new(width as u32, height(plan, chosen, width) as u32);
-    (state.ui.stage, state.ui.room) = (room, room);
+    (stage.ui.stage, stage.ui.room) = (room, room);
 }

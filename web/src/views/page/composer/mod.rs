@@ -35,10 +35,10 @@ use yew::prelude::*;
 /// Returns the sentence below the card, if the request in it needs one.
 pub(super) fn note(view: &View) -> Option<&'static str> {
     let text = &view.words.play;
-    let timeline = view.state.lab.timeline();
+    let timeline = view.state.stage.lab.timeline();
     let world = timeline.world();
-    let chosen = &view.state.lab.composer;
-    Some(match view.state.verb() {
+    let chosen = &view.state.stage.lab.composer;
+    Some(match view.state.stage.prompt().verb() {
         _ if needs_login(world) => text.login_note,
         Verb::Put | Verb::Delete if leader(world).is_none() => text.leaderless_note,
         Verb::Lease if chosen.lease.is_some() => return None,
@@ -64,9 +64,9 @@ pub(super) fn is_choosing(view: &View) -> bool {
 
 pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
     let View { words, state, .. } = *view;
-    let timeline = state.lab.timeline();
+    let timeline = state.stage.lab.timeline();
     let world = timeline.world();
-    let composer = &state.lab.composer;
+    let composer = &state.stage.lab.composer;
     let members = view.frame.members.iter().filter(|it| it.standing == Standing::Member);
 
     let is_complete = view.mode.card.is_complete;
@@ -75,19 +75,19 @@ pub(super) fn composer(view: &View, on: &Callback<Msg>) -> Html {
 
     let props = ChoicesProps {
         words,
-        usual_verbs: state.offered_verbs(),
+        usual_verbs: state.stage.prompt().offered_verbs(),
         has_options: is_complete || view.ui.shows_options,
         chosen: Composer {
-            verb: Some(state.verb()),
+            verb: Some(state.stage.prompt().verb()),
             key: Some(composer.key(timeline)),
             ..composer.clone()
         },
         keys: composer.keys(timeline),
-        asked: state.wanted_writes(),
+        asked: state.stage.prompt().wanted_writes(),
         new_key: composer.new_key(timeline),
         members: members.map(|it| it.id).collect(),
-        endpoint: state.endpoint(),
-        operands: Operands::read(&state.lab),
+        endpoint: state.stage.prompt().endpoint(),
+        operands: Operands::read(&state.stage.lab),
         preview: preview.map(|preview| removed(words, &preview)),
         on: on.clone(),
     };

@@ -17,20 +17,20 @@ use figures::{
     options::{Choice, Options},
     read::{Source, disks::Disks},
 };
-use model::{present::stage, state::State, text::Words};
+use model::{present::stage, state::stage::Stage, text::Words};
 
 /// Draws a part of the open member. Returns `None` if that has no machine.
 pub fn close_up(
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     part: Part,
     size: (i32, i32),
     options: &Options,
     disks: &mut Disks,
 ) -> Option<CloseUp> {
-    let figure = stage::figure(state);
-    let source = Source::new(stage::account(state, frame), &figure, options);
-    closeup::draw(&source, part, size, options, disks.of_record(state.lab.record_id))
+    let figure = stage::figure(stage);
+    let source = Source::new(stage::account(stage, frame), &figure, options);
+    closeup::draw(&source, part, size, options, disks.of_record(stage.lab.record_id))
 }
 
 /// What a close-up's tables are written from.

@@ -39,9 +39,9 @@ use figures::{
 use model::{
     present::stage,
     state::{
-        State,
         lab::{Lab, terminal::scrollback::FIRST},
         msg::Msg,
+        stage::Stage,
         ui::lanes::{LanesMsg, LanesState},
     },
     text::Words,
@@ -53,20 +53,20 @@ const LISTED_ACTIONS: usize = 12;
 
 pub fn stage(
     words: Words,
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
-    let ui = &state.ui;
+    let ui = &stage.ui;
     if ui.stage.width == 0 {
         return Html::default();
     }
 
     let text = &words.lanes;
-    let view = stage::lanes(state);
+    let view = stage::lanes(stage);
     // a figure's caption is its title
-    let has_header = !state.mode().is_figure || ui.is_chosen;
+    let has_header = !stage.mode().is_figure || ui.is_chosen;
     let on_lanes = on.reform(Msg::Lanes);
     let body = if ui.options.tables {
         tables(words, &view).iter().map(|it| detail(it, text.show)).collect()
@@ -76,7 +76,7 @@ pub fn stage(
             visible_room((width, height + if has_header { 0 } else { HEAD as u32 }));
         let scene = lanes::scene(words.pictures(), measure::theme(), &view, frame, size);
         // an arrow can't glide, so nothing else does either
-        let Playing { scene, timing, .. } = pacer.show(words, scene, state);
+        let Playing { scene, timing, .. } = pacer.show(words, scene, stage);
         html! {
             <Player {scene} {timing} {percent} name={text.title} choose={on_click(&view, on)}
                 open={on.reform(|member| Msg::Select(Selection::Member(member)))} />
@@ -180,14 +180,14 @@ fn zoom_in(view: &LanesView) -> Option<LanesMsg> {
     view.scale.zoomed(view.chosen.map(|it| it.sent)).map(LanesMsg::ZoomIn)
 }
 
-fn tools(words: Words, view: &LanesView, state: &LanesState, on: &Callback<LanesMsg>) -> Html {
+fn tools(words: Words, view: &LanesView, stage: &LanesState, on: &Callback<LanesMsg>) -> Html {
     let (text, window) = (&words.lanes, view.scale.window);
     let half = Time(window.span().us() / 2);
     let pan = |from: Time| send(on, LanesMsg::Pan(Window { from, to: from + window.span() }));
     html! {
         <>
-            <label><input type="checkbox" checked={state.shows_others} onchange={send(on, LanesMsg::ToggleOthers)} />{ text.others }</label>
-            if !state.zooms.is_empty() {
+            <label><input type="checkbox" checked={stage.shows_others} onchange={send(on, LanesMsg::ToggleOthers)} />{ text.others }</label>
+            if !stage.zooms.is_empty() {
                 { icon::button(text.earlier, icon::left(), pan(window.from.since(half).max(view.episode.first.at))) }
                 { icon::button(text.later, icon::right(), pan((window.from + half).min(view.now))) }
             }

@@ -15,8 +15,8 @@ use engine::{base::MachineId, sim::Peer};
 use figures::{options::Selection, scene::ElementKind};
 use model::{
     state::{
-        State,
         msg::{GestureMsg, Msg, StoryMsg},
+        stage::Stage,
         story::stories::StoryId,
         ui::level::Level,
     },
@@ -25,14 +25,14 @@ use model::{
 use yew::prelude::*;
 
 /// The menu, if it's open.
-pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> Option<Html> {
-    let member = frame.member(state.ui.member_menu?)?;
+pub fn menu(words: Words, stage: &Stage, frame: &Frame, on: &Callback<Msg>) -> Option<Html> {
+    let member = frame.member(stage.ui.member_menu?)?;
     let offer = offer(words, frame, Selection::Member(member.id))?;
 
     let item = |ActionButton { label, line, mut msg, .. }| {
         // it's for the cluster in the picture, even if that is a story's
         if let Msg::Run(command) = &msg
-            && state.mode().handles.is_some()
+            && stage.mode().handles.is_some()
         {
             msg = Msg::Gesture(GestureMsg::Run(vec![command.clone()]));
         }
@@ -44,7 +44,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
     let cuts = others
         .filter_map(|it| cut_direction(words, frame, Peer::Member(member.id), Peer::Member(it.id)));
 
-    let usual = navigation(words, state, member, on).into_iter().chain(usual.into_iter().map(item));
+    let usual = navigation(words, stage, member, on).into_iter().chain(usual.into_iter().map(item));
     let mut groups = vec![
         Group::new(usual.collect()),
         Group::folded(words.page.more, rare.into_iter().map(item).collect()),
@@ -57,7 +57,7 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
             speeds.map(|it| item(it).hint(String::new())).collect(),
         ),
     ];
-    if let Some(part) = state.ui.level.part() {
+    if let Some(part) = stage.ui.level.part() {
         groups.insert(0, Group::folded(words.play.other_member, members(frame, member.id, on)));
         groups.push(Group::folded(words.story.of_part, stories(words, part, on)));
     }
@@ -71,23 +71,23 @@ pub fn menu(words: Words, state: &State, frame: &Frame, on: &Callback<Msg>) -> O
 }
 
 /// The lines that change nothing in the cluster.
-fn navigation(words: Words, state: &State, member: &MemberView, on: &Callback<Msg>) -> Vec<Item> {
+fn navigation(words: Words, stage: &Stage, member: &MemberView, on: &Callback<Msg>) -> Vec<Item> {
     let text = &words.play;
     let id = member.id;
     if member.standing == Standing::Awaited {
         return Vec::new();
     }
 
-    let is_open = state.ui.level.has_member() && state.member() == Some(id);
+    let is_open = stage.ui.level.has_member() && stage.member() == Some(id);
     let open = if is_open { Msg::Show(Level::Member) } else { Msg::Select(Selection::Member(id)) };
     let mut items = vec![Item::new(on, text.look_inside, open).named("inside")];
 
-    let composer = &state.lab.composer;
+    let composer = &stage.lab.composer;
     let plug =
         |label, to| Item::new(on, label, Msg::Gesture(GestureMsg::Adjust(composer.at_member(to))));
     if composer.member == Some(id) {
         items.push(plug(text.send_anywhere, None));
-    } else if member.standing == Standing::Member && state.mode().handles.is_some() {
+    } else if member.standing == Standing::Member && stage.mode().handles.is_some() {
         items.push(plug(text.send_here, Some(id)).hint(format!("--endpoints={id}")));
     }
     items

@@ -13,20 +13,20 @@ use figures::{
     read::{Source, disks::Disks},
 };
 pub use menus::offers;
-use model::{present::stage, state::State, text::Words};
+use model::{present::stage, state::stage::Stage, text::Words};
 pub use view::{answer, stage};
 
 pub fn picture(
     words: Words,
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     size: (i32, i32),
     options: &Options,
     disks: &mut Disks,
 ) -> Option<ProgramsPicture> {
-    let figure = stage::figure(state);
-    let source = Source::new(stage::account(state, frame), &figure, options);
-    programs::draw(&source, size, options, disks.of_record(state.lab.record_id), &|text| {
+    let figure = stage::figure(stage);
+    let source = Source::new(stage::account(stage, frame), &figure, options);
+    programs::draw(&source, size, options, disks.of_record(stage.lab.record_id), &|text| {
         words.engine(text)
     })
 }

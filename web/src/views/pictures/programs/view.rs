@@ -24,8 +24,8 @@ use figures::{
 };
 use model::{
     state::{
-        State,
         msg::{GestureMsg, Msg},
+        stage::Stage,
         ui::level::Level,
     },
     text::Words,
@@ -49,14 +49,14 @@ pub fn answer(words: Words, view: &ProgramsView) -> String {
 
 pub fn stage(
     words: Words,
-    state: &State,
+    stage: &Stage,
     ProgramsPicture { view, scene, targets, .. }: ProgramsPicture,
     code: Html,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
     let name = words.programs.name;
-    if state.ui.options.tables {
+    if stage.ui.options.tables {
         return html! {
             <section class="programs">
                 <div class="details" role="region" aria-label={name} tabindex="0">
@@ -66,7 +66,7 @@ pub fn stage(
         };
     }
 
-    let world = state.lab.timeline().world();
+    let world = stage.lab.timeline().world();
     let menus = view.all().map(|program| ProgramMenu {
         id: program.id,
         command: program.command.clone(),
@@ -74,7 +74,7 @@ pub fn stage(
         groups: menus::of_program(words, world, program, on),
     });
 
-    let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
+    let Playing { scene, pace, timing, .. } = pacer.show(words, scene, stage);
     html! {
         <section class="programs" aria-label={name}>
             <Programs {words} {scene} {pace} {timing} name={answer(words, &view)} {targets}

@@ -17,7 +17,7 @@ use figures::{
 use model::{
     present::stage::{self, opened},
     state::{
-        State,
+        stage::Stage,
         ui::{Room, level::Level},
     },
     text::Words,
@@ -33,47 +33,47 @@ const MIN_WIDTH: Em = Em(26.0);
 pub fn picture(
     words: Words,
     theme: Theme,
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     disks: &mut Disks,
 ) -> Picture {
     // beside a second run, the ring has only half of the stage
     let mut room =
-        if state.ui.level == Level::Cluster { state.ui.ring_room() } else { state.ui.stage };
-    if has_tabs(state) {
+        if stage.ui.level == Level::Cluster { stage.ui.ring_room() } else { stage.ui.stage };
+    if has_tabs(stage) {
         room.height = room.height.saturating_sub(HEAD as u32);
         room.prompt = room.prompt.map(|(x, y)| (x, y - HEAD));
     }
-    let options = stage::options(words.pictures(), theme, state, &stage::figure(state), room);
-    picture_with(state, frame, room, &options, disks)
+    let options = stage::options(words.pictures(), theme, stage, &stage::figure(stage), room);
+    picture_with(stage, frame, room, &options, disks)
 }
 
 /// The same in any room, and with any options.
 pub fn picture_with(
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     room: Room,
     options: &Options,
     disks: &mut Disks,
 ) -> Picture {
-    let (account, figure) = (stage::account(state, frame), stage::figure(state));
-    let is_ring = matches!(state.ui.level, Level::Cluster | Level::Tool(_));
+    let (account, figure) = (stage::account(stage, frame), stage::figure(stage));
+    let is_ring = matches!(stage.ui.level, Level::Cluster | Level::Tool(_));
     let min_width = if is_ring { 0 } else { options.theme.px(MIN_WIDTH) };
     let size = ((room.width as i32).max(min_width), room.height as i32);
 
-    figures::draw(account, &figure, size, options, disks.of_record(state.lab.record_id))
+    figures::draw(account, &figure, size, options, disks.of_record(stage.lab.record_id))
 }
 
 /// Returns the level that is on the stage. A member's story is in the rows while it's between members.
-pub fn shown_level(state: &State) -> Level {
-    let is_between = opened(state).is_some_and(|opened| opened.scope() == Scope::Between);
-    if is_between && stage::omitted(state).diagram.is_none() { Level::Rows } else { state.ui.level }
+pub fn shown_level(stage: &Stage) -> Level {
+    let is_between = opened(stage).is_some_and(|opened| opened.scope() == Scope::Between);
+    if is_between && stage::omitted(stage).diagram.is_none() { Level::Rows } else { stage.ui.level }
 }
 
 /// Returns true if the tabs of a member's close-ups stand above the picture. A text or a story leads the way itself.
-fn has_tabs(state: &State) -> bool {
-    let mode = state.mode();
-    state.ui.level == Level::Member && !mode.has_text() && !mode.is_figure && mode.story.is_none()
+fn has_tabs(stage: &Stage) -> bool {
+    let mode = stage.mode();
+    stage.ui.level == Level::Member && !mode.has_text() && !mode.is_figure && mode.story.is_none()
 }
 
 /// Returns in one sentence how far the logs agree.

@@ -19,8 +19,8 @@ use figures::{
 };
 use model::{
     state::{
-        State,
         msg::{GestureMsg, Msg},
+        stage::Stage,
     },
     text::Words,
 };
@@ -30,23 +30,23 @@ use yew::prelude::*;
 /// The ring of the run on the stage, or its tables.
 pub fn ring(
     words: Words,
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     disks: &mut Disks,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
-    if state.ui.ring_room().width == 0 {
+    if stage.ui.ring_room().width == 0 {
         return Html::default();
     }
     let Picture { rows, scene, gestures, .. } =
-        picture(words, measure::theme(), state, frame, disks);
-    if state.ui.as_table {
+        picture(words, measure::theme(), stage, frame, disks);
+    if stage.ui.as_table {
         *pacer = Pacer::default();
         return ring_table::tables(words, frame, &rows, on);
     }
 
-    let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
+    let Playing { scene, pace, timing, .. } = pacer.show(words, scene, stage);
     html! {
         <Player {scene} name={words.stage.title} {pace} {timing} opening={pacer.circles()} choose={on.reform(click)}
             open={on.reform(|member| Msg::Select(Selection::Member(member)))}

@@ -25,8 +25,8 @@ use figures::{
 };
 use model::{
     state::{
-        State,
-        msg::{GestureMsg, Msg},
+        msg::{GestureMsg, Msg, StoryMsg},
+        stage::Stage,
         story::stories::StoryId,
         ui::{level::Level, options::Options},
     },
@@ -39,28 +39,28 @@ use yew::prelude::*;
 /// The rows, a member or their tables, in the room that the stage has.
 pub fn stage(
     words: Words,
-    state: &State,
+    stage: &Stage,
     frame: &Frame,
     disks: &mut Disks,
     pacer: &mut Pacer,
     on: &Callback<Msg>,
 ) -> Html {
-    let State { lab, ui, .. } = state;
+    let Stage { lab, ui, .. } = stage;
     let Options { choice, tables: is_table, .. } = &ui.options;
     if ui.stage.width == 0 {
         return Html::default();
     }
     let Picture { rows, scene, gestures, form_factor } =
-        picture(words, measure::theme(), state, frame, disks);
+        picture(words, measure::theme(), stage, frame, disks);
     let open = rows.inside.as_ref().map(|inside| inside.member);
     let header = open
-        .filter(|_| has_tabs(state))
+        .filter(|_| has_tabs(stage))
         .and_then(|id| frame.member(id))
         .map(|it| header(words, it, on));
     let height = ui.stage.height as i32 - if header.is_some() { HEAD } else { 0 };
     let body = if *is_table {
         let tables = if ui.level == Level::Terms {
-            terms_tables(words, &rows, &state.lab)
+            terms_tables(words, &rows, &stage.lab)
         } else {
             tables(words, &rows, lab.timeline(), disks)
         };
@@ -70,7 +70,7 @@ pub fn stage(
             </div>
         }
     } else {
-        let Playing { scene, pace, timing, .. } = pacer.show(words, scene, state);
+        let Playing { scene, pace, timing, .. } = pacer.show(words, scene, stage);
         let name =
             open.map_or_else(|| summary(words, rows.agreement), |member| words.inside.name(member));
         html! {
@@ -85,11 +85,11 @@ pub fn stage(
     html! {
         <section class="rows-view" aria-label={words.rows.name} data-open={open.map(|member| member.to_string())}>
             { for header }
-            if let (FormFactor::Narrow(shown), false) = (form_factor, *is_table || ui.level == Level::Terms) { { halves(words, state, shown, on) } }
-            if !is_table { { logs_switch(words, state, &rows, form_factor, on) } }
+            if let (FormFactor::Narrow(shown), false) = (form_factor, *is_table || ui.level == Level::Terms) { { halves(words, stage, shown, on) } }
+            if !is_table { { logs_switch(words, stage, &rows, form_factor, on) } }
             { body }
             if let Selection::Packet(_) = lab.selection { { actions::bar(words, frame, lab.selection, on) } }
-            if let Some(at) = choice.at.filter(|_| !is_table) { { chosen_entries(words, &rows, at, state, on) } }
+            if let Some(at) = choice.at.filter(|_| !is_table) { { chosen_entries(words, &rows, at, stage, on) } }
         </section>
     }
 }
@@ -129,14 +129,14 @@ fn at_index(options: &Options, at: Option<i64>) -> Msg {
 /// The way to the logs alone while they matter, and the way back.
 fn logs_switch(
     words: Words,
-    state: &State,
+    stage: &Stage,
     rows: &Rows,
     form_factor: FormFactor,
     on: &Callback<Msg>,
 ) -> Html {
-    let is_alone = state.ui.level == Level::Terms;
-    let is_offered = is_alone || state.ui.level == Level::Rows && rows.logs_matter();
-    if !is_offered || state.mode().handles != Some(HandleVisibility::Shown) {
+    let is_alone = stage.ui.level == Level::Terms;
+    let is_offered = is_alone || stage.ui.level == Level::Rows && rows.logs_matter();
+    if !is_offered || stage.mode().handles != Some(HandleVisibility::Shown) {
         return Html::default();
     }
 
@@ -154,8 +154,8 @@ fn logs_switch(
 }
 
 /// The choice between log and store, if only one fits.
-fn halves(words: Words, state: &State, shown: Half, on: &Callback<Msg>) -> Html {
-    let options = &state.ui.options;
+fn halves(words: Words, stage: &Stage, shown: Half, on: &Callback<Msg>) -> Html {
+    let options = &stage.ui.options;
     let halves = [Half::Log, Half::Store].map(|half| {
         let onclick = send(on, Msg::InspectAt(Options { half: Some(half), ..options.clone() }));
         html! { <button aria-pressed={(half == shown).to_string()} {onclick}>{ words.rows.half(half) }</button> }
@@ -165,9 +165,9 @@ fn halves(words: Words, state: &State, shown: Half, on: &Callback<Msg>) -> Html 
 }
 
 /// The whole of each entry at the chosen index, and a field for any other index.
-fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callback<Msg>) -> Html {
-    let options = &state.ui.options;
-    let timeline = state.lab.timeline();
+fn chosen_entries(words: Words, rows: &Rows, at: i64, stage: &Stage, on: &Callback<Msg>) -> Html {
+    let options = &stage.ui.options;
+    let timeline = stage.lab.timeline();
     let last = rows.indexes.last().map_or(1, |column| column.to);
     let typed = options.clone();
     let show = on.clone();
@@ -179,7 +179,7 @@ fn chosen_entries(words: Words, rows: &Rows, at: i64, state: &State, on: &Callba
     };
     let entries = rows.chosen.iter().map(|Chosen { index, term, members, content, revision }| {
         let write = subject::write(timeline.world(), subject::of_entry(timeline, *index, *term));
-        let story = send(on, Msg::Gesture(GestureMsg::Story { write, otherwise: StoryId::Put }));
+        let story = send(on, Msg::Story(StoryMsg::About { write, otherwise: StoryId::Put }));
         let open = rows.inside.as_ref().map(|it| it.member).filter(|it| members.contains(it));
         let txn = open.and_then(|it| request_at(timeline.world().machine(it)?.server.as_ref()?, *index));
         let compare = GestureMsg::Choose(Part::Txn, Choice { at: Some(*index as i64), ..Choice::default() });

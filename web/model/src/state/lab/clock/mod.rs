@@ -1,9 +1,13 @@
 //! The clock of a run: whether time passes, how fast, and which step is being told.
+//!
+//! It's the page's only clock. Play, examples, stories and figures tell it what to play, and read
+//! from it which moment and which beat are shown. `Lab::wake` gives it the real time.
 
 pub mod pace;
 mod plan;
 mod play;
 pub mod playback;
+pub mod rest;
 mod stepping;
 pub mod wait;
 
@@ -18,6 +22,8 @@ use engine::{
 use pace::{Cue, Leg};
 pub use play::FRAME_MS;
 use playback::{Playback, Playhead};
+use rest::{Beat, ReadingTime};
+use std::collections::VecDeque;
 use wait::Skip;
 
 pub struct Clock {
@@ -45,6 +51,12 @@ pub struct Clock {
     skip: Option<Skip>,
     /// When time holds after a leader was cut off by hand, and that leader.
     pub(super) hold: Option<(Time, MachineId)>,
+
+    beats: VecDeque<Beat>,
+    new_beat: Option<usize>,
+    /// By the real clock: when the next beat is due, or else when the caption has been read.
+    rest_end_ms: Option<f64>,
+    reading_since_ms: Option<f64>,
 }
 
 /// What the pace depends on besides the run.
@@ -55,6 +67,8 @@ pub struct Viewing {
     pub has_terminal: bool,
     /// The visitor is at a task, in a menu, dragging or typing, so time mustn't hurry.
     pub is_occupied: bool,
+    /// Another figure follows this one by itself, once its caption has been read.
+    pub reading: Option<ReadingTime>,
 }
 
 /// A part of the recording that a lesson plays, whatever the chosen speed is.
@@ -88,6 +102,10 @@ impl Clock {
             hurry: None,
             skip: None,
             hold: None,
+            beats: VecDeque::new(),
+            new_beat: None,
+            rest_end_ms: None,
+            reading_since_ms: None,
         }
     }
 
@@ -125,6 +143,11 @@ impl Clock {
             self.excerpt.as_ref().and_then(|it| it.end_at),
         ];
         ends.into_iter().flatten().min().unwrap_or(Time(u64::MAX))
+    }
+
+    /// Returns true if the picture moves on by itself.
+    pub fn is_running(&self) -> bool {
+        self.playback.playing || self.has_beats()
     }
 
     pub fn set_speed(&mut self, speed: usize) {

@@ -10,18 +10,19 @@ use engine::{
 };
 
 impl Lab {
-    /// Runs everything that is due when the real clock says `room_ms`. Returns the number of real milliseconds after which to
+    /// Runs everything that is due when the real clock says `now_ms`. Returns the number of real milliseconds after which to
     /// call this again, or `None` if it's paused and no line has work left. `busy` returns true when it's time to stop early, and
     /// the number is then 0.
-    pub fn wake(&mut self, room_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
+    pub fn wake(&mut self, now_ms: f64, busy: impl Fn() -> bool) -> Option<f64> {
         if self.continue_skip(&busy) {
             return Some(0.0);
         }
-        let played = self.play_until(room_ms, &busy);
+        let played = self.play_until(now_ms, &busy);
+        let rested = self.rest(now_ms);
         let was_waiting = self.is_computing();
         // a line that has continued may have started a request, which is due before the time that we had
         let worked = self.work(&busy).or(was_waiting.then_some(FRAME_MS));
-        played.into_iter().chain(worked).reduce(f64::min)
+        played.into_iter().chain(rested).chain(worked).reduce(f64::min)
     }
 
     /// Returns true if a long command still has work to do.
@@ -34,13 +35,13 @@ impl Lab {
         clock.plan_leg(nearby);
     }
 
-    fn play_until(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
+    fn play_until(&mut self, now_ms: f64, busy: &dyn Fn() -> bool) -> Option<f64> {
         if !self.clock.playback.playing {
             return None;
         }
         let before = self.timeline.cursor();
         self.plan_leg();
-        let is_late = self.play_leg(room_ms, busy);
+        let is_late = self.play_leg(now_ms, busy);
         if self.timeline.is_out_of_room() {
             // this happens before the page runs out of memory
             self.pause();
@@ -60,16 +61,16 @@ impl Lab {
 
         // the picture needs the rate of the leg that begins now
         self.plan_leg();
-        self.clock.playback.target(room_ms, self.timeline.now());
+        self.clock.playback.target(now_ms, self.timeline.now());
         let due = self.timeline.next_at().unwrap_or_default().min(self.clock.leg_end());
         let gap_ms = (SAME_PICTURE_MS / self.clock.playback.rate()).clamp(FRAME_MS, LONGEST_GAP_MS);
-        Some(if is_late { 0.0 } else { self.clock.playback.until(room_ms, due).max(gap_ms) })
+        Some(if is_late { 0.0 } else { self.clock.playback.until(now_ms, due).max(gap_ms) })
     }
 
     /// Plays what's due, but not beyond a change of pace. Returns true if the computer is behind.
-    fn play_leg(&mut self, room_ms: f64, busy: &dyn Fn() -> bool) -> bool {
+    fn play_leg(&mut self, now_ms: f64, busy: &dyn Fn() -> bool) -> bool {
         let mut target =
-            self.clock.playback.target(room_ms, self.timeline.now()).min(self.clock.leg_end());
+            self.clock.playback.target(now_ms, self.timeline.now()).min(self.clock.leg_end());
         while self.step_towards(target) {
             let cursor = self.timeline.cursor();
             let pauses = self.should_pause() || self.clock.is_excerpt_over(&self.timeline);
@@ -91,7 +92,7 @@ impl Lab {
                 }
             }
             if cursor.is_multiple_of(MOMENTS_PER_CHECK) && busy() {
-                self.clock.playback.owe(room_ms, self.timeline.now(), OWED_MS);
+                self.clock.playback.owe(now_ms, self.timeline.now(), OWED_MS);
                 return true;
             }
         }
@@ -125,9 +126,9 @@ impl Lab {
 
     /// Advances virtual time to now, so that an action applies to what the visitor sees, not to the state when the page last
     /// woke.
-    pub fn catch_up(&mut self, room_ms: f64) {
+    pub fn catch_up(&mut self, now_ms: f64) {
         if self.clock.playback.playing && self.clock.playback.rate().is_finite() {
-            let target = self.clock.playback.target(room_ms, self.timeline.now());
+            let target = self.clock.playback.target(now_ms, self.timeline.now());
             // events that are due are left to `wake`
             self.idle_until(target.min(self.clock.leg_end()));
         }
@@ -136,6 +137,7 @@ impl Lab {
     pub fn play(&mut self) {
         // what's true at the start doesn't stop time
         self.session.breakpoints.hit(&self.timeline);
+        self.clock.stop_beats();
         self.clock.hold.take_if(|(at, _)| *at <= self.timeline.now());
         self.clock.playback.playing = true;
         self.clock.playback.paused_by = None;
@@ -146,6 +148,7 @@ impl Lab {
     pub fn pause(&mut self) {
         self.clock.playback.playing = false;
         self.clock.playback.leg = None;
+        self.clock.stop_beats();
         self.clock.skip = None;
         self.steps.renew_forecast(&self.timeline);
         self.clock.excerpt = None;

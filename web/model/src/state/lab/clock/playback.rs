@@ -110,38 +110,38 @@ impl Playback {
     }
 
     /// The computer hasn't kept up. Of what it's behind, only `most_ms` real milliseconds are made up for.
-    pub fn owe(&mut self, room_ms: f64, now: Time, most_ms: f64) {
-        if self.until(room_ms, now) < -most_ms {
-            self.anchor = Some((room_ms - most_ms, now));
+    pub fn owe(&mut self, now_ms: f64, now: Time, most_ms: f64) {
+        if self.until(now_ms, now) < -most_ms {
+            self.anchor = Some((now_ms - most_ms, now));
         }
     }
 
     /// Returns the virtual time that should be reached by now. After a long gap, such as a tab in the background, time continues
     /// from where it was.
-    pub fn target(&mut self, room_ms: f64, now: Time) -> Time {
+    pub fn target(&mut self, now_ms: f64, now: Time) -> Time {
         let rate = self.rate();
-        let (then, from) = *self.anchor.get_or_insert((room_ms, now));
+        let (then, from) = *self.anchor.get_or_insert((now_ms, now));
         if rate.is_infinite() || self.is_live {
             return Time(u64::MAX);
         }
-        let target = Time(from.us() + ((room_ms - then).max(0.0) * rate * 1000.0) as u64);
+        let target = Time(from.us() + ((now_ms - then).max(0.0) * rate * 1000.0) as u64);
         // in the shortest steps, a single microsecond takes longer than the gap
         let behind_ms = target.since(now + Time(1)).us() as f64 / 1000.0 / rate;
         if behind_ms > GAP_MS {
-            self.anchor = Some((room_ms, now));
+            self.anchor = Some((now_ms, now));
             return now;
         }
         target
     }
 
     /// Returns the real milliseconds until virtual time reaches `due`.
-    pub fn until(&self, room_ms: f64, due: Time) -> f64 {
+    pub fn until(&self, now_ms: f64, due: Time) -> f64 {
         let Some((then, from)) = self.anchor else { return 0.0 };
         let rate = self.rate();
         if rate.is_infinite() {
             return 0.0;
         }
-        then + due.since(from).us() as f64 / 1000.0 / rate - room_ms
+        then + due.since(from).us() as f64 / 1000.0 / rate - now_ms
     }
 }
 

@@ -272,6 +272,13 @@ impl Scrollback {
         }
     }
 
+    /// Answers a question with what the lessons have, unless its block was cleared in the meantime.
+    pub(crate) fn add_found(&mut self, block: Block, found: Option<Vec<Found>>) {
+        if self.has(block) {
+            self.answer(block, LineKind::Found(found), "", None);
+        }
+    }
+
     /// Removes the lines of a terminal. Their IDs aren't reused.
     pub fn clear(&mut self, terminal: TerminalId) {
         Rc::make_mut(&mut self.lines).retain(|line| line.block.terminal != terminal);

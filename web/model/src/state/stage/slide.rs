@@ -1,9 +1,9 @@
 //! A “what if” on a slide. Its requests go to the member that the slide is about. If the slide's
 //! picture can't show the action, the stage changes to the ring.
 
-use super::session::LessonSession;
+use super::Stage;
 use crate::state::{
-    State,
+    lesson::session::LessonSession,
     ui::{Viewpoint, level::Level},
 };
 use account::{
@@ -19,6 +19,36 @@ use engine::{
     },
     sim::{Action, Peer, Reach, World},
 };
+
+impl Stage {
+    /// Returns the member that the open slide is about, if it's running.
+    pub(crate) fn slide_member(&self) -> Option<MachineId> {
+        // a task's solution counts on the usual endpoints
+        let session = self.guide.lesson().filter(|it| self.ui.presenting && !it.needs_prompt())?;
+        let member = if self.ui.level.has_member() {
+            self.member()
+        } else {
+            session.viewpoint().member.or_else(|| last_endpoint(session))
+        };
+        member.filter(|id| self.lab.timeline().world().machine(*id).is_some_and(runs))
+    }
+
+    /// Changes to Play's ring if the slide's picture can't show what the teacher has just done.
+    pub(crate) fn follow_detour(&mut self) {
+        let (timeline, has_acted) = (self.lab.timeline(), self.lab.has_more_than_given());
+        if !self.ui.presenting || self.guide.detour().is_none() || !has_acted {
+            return;
+        }
+        let Some(act) = recent_acts(timeline).next() else { return };
+
+        // each action counts once, so that the teacher can choose another view afterwards
+        let newest = (self.lab.record_id, timeline.acts_in_all());
+        let is_new = self.ui.followed_action.replace(newest) != Some(newest);
+        if is_new && !SlidePicture::new(self).shows(&act.action, timeline.world()) {
+            self.ui.choose(Viewpoint::default());
+        }
+    }
+}
 
 /// What a picture has to draw for a class to follow an action.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -64,36 +94,6 @@ impl Topic {
     }
 }
 
-impl State {
-    /// Returns the member that the open slide is about, if it's running.
-    pub(crate) fn slide_member(&self) -> Option<MachineId> {
-        // a task's solution counts on the usual endpoints
-        let session = self.guide.lesson().filter(|it| self.ui.presenting && !it.needs_prompt())?;
-        let member = if self.ui.level.has_member() {
-            self.member()
-        } else {
-            session.viewpoint().member.or_else(|| last_endpoint(session))
-        };
-        member.filter(|id| self.lab.timeline().world().machine(*id).is_some_and(runs))
-    }
-
-    /// Changes to Play's ring if the slide's picture can't show what the teacher has just done.
-    pub(crate) fn follow_detour(&mut self) {
-        let (timeline, has_acted) = (self.lab.timeline(), self.lab.has_more_than_given());
-        if !self.ui.presenting || self.guide.detour().is_none() || !has_acted {
-            return;
-        }
-        let Some(act) = recent_acts(timeline).next() else { return };
-
-        // each action counts once, so that the teacher can choose another view afterwards
-        let newest = (self.lab.record_id, timeline.acts_in_all());
-        let is_new = self.ui.followed_action.replace(newest) != Some(newest);
-        if is_new && !SlidePicture::new(self).shows(&act.action, timeline.world()) {
-            self.ui.choose(Viewpoint::default());
-        }
-    }
-}
-
 /// What a slide's picture draws.
 struct SlidePicture<'a> {
     level: Level,
@@ -104,10 +104,10 @@ struct SlidePicture<'a> {
 }
 
 impl SlidePicture<'_> {
-    fn new(state: &State) -> SlidePicture<'_> {
-        let lesson = if state.is_figure() { state.guide.director() } else { None };
+    fn new(stage: &Stage) -> SlidePicture<'_> {
+        let lesson = if stage.is_figure() { stage.guide.director() } else { None };
         let cast = lesson.map(|it| it.figure().cast.clone()).unwrap_or_default();
-        SlidePicture { level: state.ui.level, member: state.member(), lesson, cast }
+        SlidePicture { level: stage.ui.level, member: stage.member(), lesson, cast }
     }
 
     fn is(&self, view: View) -> bool {

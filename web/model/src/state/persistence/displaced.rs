@@ -1,9 +1,10 @@
 //! Work that a new release has displaced, because its step has other commands now, or its figure
 //! another number. It follows a figure that has only moved. Otherwise its step offers the run.
 
-use super::session::LessonSession;
+use super::Storage;
 use crate::state::{
-    State,
+    lesson::session::LessonSession,
+    stage::Stage,
     storage::{
         device::Shelf,
         runs::Run,
@@ -11,10 +12,10 @@ use crate::state::{
     },
 };
 
-impl State {
+impl Storage {
     /// Looks through the work on all steps of the open lesson, since an article shows them all.
-    pub(super) fn recover_displaced_work(&mut self) {
-        let Some(open) = self.guide.session().filter(|it| it.is_ours && !it.is_example()) else {
+    pub(crate) fn recover_displaced_work(&mut self, stage: &Stage) {
+        let Some(open) = stage.guide.session().filter(|it| it.is_ours && !it.is_example()) else {
             return;
         };
         let start = format!("{WORK}{}.", open.lesson.name);
@@ -50,7 +51,7 @@ impl State {
     }
 
     /// Keeps the run among the earlier ones, and lets a step offer it. It opens outside the lesson.
-    pub(super) fn offer_displaced(&mut self, work: &Work, step: &LessonSession) {
+    pub(crate) fn offer_displaced(&mut self, work: &Work, step: &LessonSession) {
         if let Some(text) = work.own_text() {
             let origin = Origin::displaced(step, work, &self.visit);
             self.runs.add_work(Run::Text(text.into()), step, Some(origin));

@@ -1,7 +1,7 @@
 //! What the page shows, and what it lets you do. Views read this value, so they needn't know who's in charge.
 
-use super::{
-    State,
+use super::Stage;
+use crate::state::{
     demo::deck::Deck,
     guide::Guide,
     lab::composer::{Composer, has_write},
@@ -129,7 +129,104 @@ pub struct CardMode {
     pub is_complete: bool,
 }
 
-impl PageMode<'_> {
+impl CardMode {
+    fn new(stage: &Stage, handles: Option<HandleVisibility>) -> CardMode {
+        let Stage { guide, lab, ui, .. } = stage;
+        let has_taken_over = guide.detour().is_some();
+        let is_playing_example = guide.is_example() && stage.next_step_of_example().is_some();
+        let has_ended = stage.leaves_its_cluster() && !is_playing_example;
+        let is_story = guide.story_session().is_some() && !has_taken_over;
+
+        let has_picture = !matches!(ui.level, Level::Tool(_));
+        let wants_composer = match guide.lesson() {
+            // there, it only appears under the pointer
+            _ if stage.is_slide() => has_picture,
+            Some(_) if ui.presenting => false,
+            // a task that takes only faults has the picture for that
+            Some(lesson) if stage.is_article() => {
+                let has_solution = lesson.step().goal.iter().any(|it| !it.solution.is_empty());
+                lesson.needs_prompt() && (!has_solution || !lesson.needed_verbs().is_empty())
+            }
+            // the last step needs the room for its summary
+            Some(lesson) => lesson.step().goal.is_some() || has_taken_over,
+            None => {
+                has_picture
+                    && (ui.knows_composer || ui.level.part().is_some() || has_write(lab.timeline()))
+            }
+        };
+        let is_composed = has_picture && lab.composer != Composer::default();
+        let may_compose = handles
+            .is_some_and(|it| it != HandleVisibility::OnHover || has_ended && !ui.presenting);
+
+        let is_result_hidden = is_story
+            || guide.is_example() && !has_taken_over
+            || guide.director().is_some_and(|it| !it.answers.has_acted);
+        CardMode {
+            is_shown: guide.lesson().or(guide.narration()).is_none_or(LessonSession::needs_prompt)
+                || ui.has_typed
+                || has_taken_over
+                || stage.is_at_end_of_demo(),
+            is_quoting: is_playing_example || is_story && !has_ended,
+            has_answers: ui.has_typed || !is_result_hidden,
+            has_composer: (wants_composer || is_composed) && may_compose && ui.why.is_none(),
+            is_complete: guide.lesson().is_some(),
+        }
+    }
+}
+
+impl<'a> PageMode<'a> {
+    pub(super) fn new(stage: &'a Stage) -> PageMode<'a> {
+        let guide = &stage.guide;
+        let narrator = match guide {
+            Guide::Visitor => Narrator::FreePlay,
+            Guide::Story(_) => Narrator::Example,
+            Guide::Lesson { .. } if stage.is_editing() => Narrator::Editor,
+            Guide::Lesson { session, .. } if session.is_example() => Narrator::Example,
+            Guide::Lesson { .. } => Narrator::Lesson,
+            Guide::Rehearsal { .. } => Narrator::Rehearsal,
+        };
+
+        let has_taken_over = guide.detour().is_some();
+        let file = guide.below_story().session();
+        let is_at_work =
+            guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
+        // before that, a sentence about the run could give an answer or a solution away
+        let last_action = recent_acts(stage.lab.timeline()).next().map(|act| act.moment);
+        // a picture may rest before its step's end, or still be playing
+        let is_what_if = has_taken_over && stage.lab.has_more_than_given();
+        let is_own_action =
+            is_what_if || guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
+        let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
+        let adds_slide = stage.is_at_end_of_demo();
+        let handles = handle_visibility(stage);
+        PageMode {
+            narrator,
+            is_article: stage.is_article(),
+            is_slide: stage.is_slide(),
+            is_figure: stage.is_figure(),
+            section_start: file.filter(|_| stage.is_figure()).and_then(|it| it.answers.began),
+            file: file.map(|session| &*session.lesson),
+            keeps_work: file.is_some_and(|session| !session.is_example()),
+            step: guide.lesson().map(StepMode::new).unwrap_or_default(),
+            narration: guide.narration().map(NarrationMode::new),
+            demo: guide.deck(),
+            slide: guide.open_slide(),
+            story: guide.story_cursor(),
+            plot: guide.story_session().map(|it| it.plot),
+            handles,
+            card: CardMode::new(stage, handles),
+            is_on_detour: has_taken_over && !guide.is_example() && !adds_slide,
+            tells_action: has_acted && (is_at_work || has_taken_over) && !adds_slide,
+            scene_set_at: guide.lesson().map_or(0, |session| session.answers.since),
+            excused_until: if file.is_some_and(|it| it.step().quiet) {
+                MomentId::MAX
+            } else {
+                stage.lab.excused
+            },
+            can_skip_waits: narrator == Narrator::FreePlay || has_taken_over || is_at_work,
+        }
+    }
+
     /// Returns true if a text stands in place of the headline.
     pub fn has_text(&self) -> bool {
         !matches!(self.narrator, Narrator::FreePlay | Narrator::Example)
@@ -155,130 +252,33 @@ impl PageMode<'_> {
     }
 }
 
-impl State {
-    pub fn mode(&self) -> PageMode<'_> {
-        let guide = &self.guide;
-        let narrator = match guide {
-            Guide::Visitor => Narrator::FreePlay,
-            Guide::Story(_) => Narrator::Example,
-            Guide::Lesson { .. } if self.is_editing() => Narrator::Editor,
-            Guide::Lesson { session, .. } if session.is_example() => Narrator::Example,
-            Guide::Lesson { .. } => Narrator::Lesson,
-            Guide::Rehearsal { .. } => Narrator::Rehearsal,
-        };
-
-        let has_taken_over = guide.detour().is_some();
-        let file = guide.below_story().session();
-        let is_at_work =
-            guide.session().is_some_and(|it| it.answers.has_acted && it.phase() != Phase::Solved);
-        // before that, a sentence about the run could give an answer or a solution away
-        let last_action = recent_acts(self.lab.timeline()).next().map(|act| act.moment);
-        // a picture may rest before its step's end, or still be playing
-        let is_what_if = has_taken_over && self.lab.has_more_than_given();
-        let is_own_action =
-            is_what_if || guide.lesson().is_some_and(|it| last_action > Some(it.answers.since));
-        let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
-        let adds_slide = self.is_at_end_of_demo();
-        let handles = self.handles();
-        PageMode {
-            narrator,
-            is_article: self.is_article(),
-            is_slide: self.is_slide(),
-            is_figure: self.is_figure(),
-            section_start: file.filter(|_| self.is_figure()).and_then(|it| it.answers.began),
-            file: file.map(|session| &*session.lesson),
-            keeps_work: file.is_some_and(|session| !session.is_example()),
-            step: guide.lesson().map(StepMode::new).unwrap_or_default(),
-            narration: guide.narration().map(NarrationMode::new),
-            demo: guide.deck(),
-            slide: guide.open_slide(),
-            story: guide.story_cursor(),
-            plot: guide.story_session().map(|it| it.plot),
-            handles,
-            card: self.card(handles),
-            is_on_detour: has_taken_over && !guide.is_example() && !adds_slide,
-            tells_action: has_acted && (is_at_work || has_taken_over) && !adds_slide,
-            scene_set_at: guide.lesson().map_or(0, |session| session.answers.since),
-            excused_until: if file.is_some_and(|it| it.step().quiet) {
-                MomentId::MAX
-            } else {
-                self.lab.excused
-            },
-            can_skip_waits: narrator == Narrator::FreePlay || has_taken_over || is_at_work,
-        }
-    }
-
+impl Stage {
     /// Returns true if the page is laid out as a slide. A phone and a frame stay as they are.
     pub fn is_slide(&self) -> bool {
         let ui = &self.ui;
-        ui.presenting && ui.learn.is_none() && ui.width == Width::Wide && !self.is_embedded
+        ui.presenting && ui.learn.is_none() && ui.width == Width::Wide && !self.ui.is_embedded
     }
 
     /// Returns true if the column offers the ways to begin. If you've acted twice, you came to play, and *Learn* has them too.
     pub fn offers_ways_to_begin(&self) -> bool {
         matches!(self.guide, Guide::Visitor)
-            && !self.is_embedded
+            && !self.ui.is_embedded
             && !self.is_slide()
             && !self.lab.is_live()
             && self.lab.timeline().acts_in_all() < 2
     }
+}
 
-    fn handles(&self) -> Option<HandleVisibility> {
-        let is_fresh = self.ui.level == Level::Cluster && !self.lab.has_actions();
-        match &self.guide {
-            _ if self.is_embedded || self.lab.session.twin.is_some() => None,
-            guide if guide.detour().is_some() => Some(HandleVisibility::Shown),
-            Guide::Rehearsal { .. } => None,
-            Guide::Lesson { session, .. } if session.is_narrating() => None,
-            Guide::Lesson { session, .. } if session.needs_prompt() => {
-                Some(HandleVisibility::Shown)
-            }
-            Guide::Lesson { .. } | Guide::Story(_) => Some(HandleVisibility::OnHover),
-            Guide::Visitor if is_fresh => Some(HandleVisibility::Unseen),
-            Guide::Visitor => Some(HandleVisibility::Shown),
-        }
-    }
-
-    fn card(&self, handles: Option<HandleVisibility>) -> CardMode {
-        let State { guide, lab, ui, .. } = self;
-        let has_taken_over = guide.detour().is_some();
-        let is_playing_example = guide.is_example() && self.next_step_of_example().is_some();
-        let has_ended = self.leaves_its_cluster() && !is_playing_example;
-        let is_story = guide.story_session().is_some() && !has_taken_over;
-
-        let has_picture = !matches!(ui.level, Level::Tool(_));
-        let wants_composer = match guide.lesson() {
-            // there, it only appears under the pointer
-            _ if self.is_slide() => has_picture,
-            Some(_) if ui.presenting => false,
-            // a task that takes only faults has the picture for that
-            Some(lesson) if self.is_article() => {
-                let has_solution = lesson.step().goal.iter().any(|it| !it.solution.is_empty());
-                lesson.needs_prompt() && (!has_solution || !lesson.needed_verbs().is_empty())
-            }
-            // the last step needs the room for its summary
-            Some(lesson) => lesson.step().goal.is_some() || has_taken_over,
-            None => {
-                has_picture
-                    && (ui.knows_composer || ui.level.part().is_some() || has_write(lab.timeline()))
-            }
-        };
-        let is_composed = has_picture && lab.composer != Composer::default();
-        let may_compose = handles
-            .is_some_and(|it| it != HandleVisibility::OnHover || has_ended && !ui.presenting);
-
-        let is_result_hidden = is_story
-            || guide.is_example() && !has_taken_over
-            || guide.director().is_some_and(|it| !it.answers.has_acted);
-        CardMode {
-            is_shown: guide.lesson().or(guide.narration()).is_none_or(LessonSession::needs_prompt)
-                || ui.has_typed
-                || has_taken_over
-                || self.is_at_end_of_demo(),
-            is_quoting: is_playing_example || is_story && !has_ended,
-            has_answers: ui.has_typed || !is_result_hidden,
-            has_composer: (wants_composer || is_composed) && may_compose && ui.why.is_none(),
-            is_complete: guide.lesson().is_some(),
-        }
+fn handle_visibility(stage: &Stage) -> Option<HandleVisibility> {
+    let is_fresh = stage.ui.level == Level::Cluster && !stage.lab.has_actions();
+    match &stage.guide {
+        _ if stage.ui.is_embedded || stage.lab.session.twin.is_some() => None,
+        guide if guide.detour().is_some() => Some(HandleVisibility::Shown),
+        Guide::Rehearsal { .. } => None,
+        Guide::Lesson { session, .. } if session.is_narrating() => None,
+        Guide::Lesson { session, .. } if session.needs_prompt() => Some(HandleVisibility::Shown),
+        Guide::Lesson { .. } | Guide::Story(_) => Some(HandleVisibility::OnHover),
+        Guide::Visitor if is_fresh => Some(HandleVisibility::Unseen),
+        Guide::Visitor => Some(HandleVisibility::Shown),
     }
 }

@@ -1,11 +1,12 @@
 //! Goes to the place that an address names, and opens runs: from a link, a file, an earlier visit, or from before a reload. Nothing
 //! changes until the lessons have arrived and the run is replayed, which happens in parts so that the page stays responsive.
 
-use super::{Activity, Address, OWN, Place, link, repair};
+use super::Router;
 use crate::state::{
-    State,
+    address::{Activity, Address, OWN, Place, link, repair},
     guide::Guide,
     msg::Msg,
+    stage::navigation::{Cause, Navigation},
     storage::{
         self,
         device::{Entry, Shelf},
@@ -22,57 +23,26 @@ use crate::state::{
     },
 };
 use engine::{
-    base::{Text, ToText},
+    base::{ToText, pasted::decode_whole},
     lab::{
         lesson::read::read,
         script::share::open::{Drift, Opening, has_corrected_program},
     },
-    sim::timeline::Timeline,
 };
 use std::rc::Rc;
 
-/// A place that is being opened.
-pub(crate) struct Arrival {
-    address: Address,
-    run: Option<(Source, Opening)>,
-    cause: Cause,
-    /// What the page around a frame has asked for in the meantime.
-    pub posted: Vec<Msg>,
-}
-
-impl Arrival {
-    fn new(address: Address, run: Option<(Source, Opening)>, cause: Cause) -> Arrival {
-        Arrival { address, run, cause, posted: Vec::new() }
-    }
-}
-
-enum Cause {
-    /// An address that is new to this visit.
-    Link,
-    /// The browser's Back or Forward button.
-    History,
-    Reload(Box<LastSeen>),
-    /// The visitor has opened a file or an earlier run.
-    Choice,
-}
-
-impl State {
-    /// Returns true until the place that was asked for is open.
-    pub fn is_arriving(&self) -> bool {
-        self.arrival.is_some()
-    }
-
+impl Router<'_> {
     /// Opens the page's first address.
     pub(crate) fn start(&mut self, fragment: String) {
-        self.runs.restore_demos(std::mem::take(&mut self.visit.refused_demos));
-        self.runs.restore_runs(std::mem::take(&mut self.visit.refused_runs));
-        self.migrate_examples();
+        self.bar.wants_live =
+            fragment.is_empty() || Address::parse(&fragment).is_ok_and(|it| it.fits_any_run());
         // a run that's never stored comes back from its link, as long as that's in the address
         let has_link = link::from_fragment(&fragment).is_some();
-        let Some(last) = self.visit.last.take().filter(|last| last.run.is_some() || !has_link)
+        let Some(last) =
+            self.storage.visit.last.take().filter(|last| last.run.is_some() || !has_link)
         else {
             let left_over = if fragment.is_empty() { self.left_over_place() } else { None };
-            let fragment = left_over.map_or(fragment, |place| self.fragment(&place));
+            let fragment = left_over.map_or(fragment, |place| self.links().fragment(&place));
             return self.navigate(&Entry { fragment, visit: None });
         };
         // the address may still be a link, whose run is older than the visitor's
@@ -82,41 +52,46 @@ impl State {
         // a run that isn't stored has taken its stories with it
         let has_run = last.run.is_some() || last.story_detour.is_some();
         place.story.take_if(|_| !has_run && place.activity == Activity::FreePlay);
-        self.bar.read(fragment, self.is_embedded);
-        self.wants_live = last.is_live;
-        self.ui.draft.replace(last.draft.clone());
+        self.bar.read(fragment, self.stage.ui.is_embedded);
+        self.bar.wants_live = last.is_live;
+        self.stage.ui.draft.replace(last.draft.clone());
         let text = last.run.as_ref().and_then(|run| run.text());
         let run = text.and_then(|text| Some((Source::Reload, Opening::parse(&text).ok()?)));
         let address = Address { place, ..Address::default() };
-        self.set_out(Arrival::new(address, run, Cause::Reload(Box::new(last))));
+        self.navigator().begin_navigation(Navigation::new(
+            address,
+            run,
+            Cause::Reload(Box::new(last)),
+        ));
     }
 
     /// Returns the place that an earlier release kept in the storage and not in the address, but only once.
     fn left_over_place(&mut self) -> Option<Place> {
-        if let Some((lesson, step)) = OwnLesson::take_left_over(&*self.device) {
-            self.visit.own_lesson = Some(lesson);
+        if let Some((lesson, step)) = OwnLesson::take_left_over(&*self.storage.device) {
+            self.storage.visit.own_lesson = Some(lesson);
             return Some(Place {
                 activity: Activity::Lesson { name: OWN.into(), step },
                 ..Place::default()
             });
         }
-        let level = Level::in_panes(&self.device.get(Shelf::Lasting, storage::PANES)?)?;
-        let _ = self.device.set(Shelf::Lasting, storage::PANES, self.ui.terminal.write());
+        let level = Level::in_panes(&self.storage.device.get(Shelf::Lasting, storage::PANES)?)?;
+        let _ =
+            self.storage.device.set(Shelf::Lasting, storage::PANES, self.stage.ui.terminal.write());
         Some(Place { viewpoint: Some(Viewpoint { level, member: None }), ..Place::default() })
     }
 
     /// Follows the browser to another entry of its history.
     pub(crate) fn navigate(&mut self, entry: &Entry) {
         let fragment = repair::clean(&entry.fragment);
-        self.bar.read(fragment.clone(), self.is_embedded);
-        self.ui.dialog = None;
-        if entry.visit == Some(self.visit.id) {
+        self.bar.read(fragment.clone(), self.stage.ui.is_embedded);
+        self.stage.ui.dialog = None;
+        if entry.visit == Some(self.storage.visit.id) {
             // going back changes the place, and never replaces the run
             let place = Place::parse(&fragment).unwrap_or_default();
             let address = Address { place, ..Address::default() };
-            self.set_out(Arrival::new(address, None, Cause::History));
+            self.navigator().begin_navigation(Navigation::new(address, None, Cause::History));
         } else if let Err(why) = self.follow_link(&fragment) {
-            self.ui.warn(why);
+            self.stage.ui.warn(why);
             self.show_link(fragment);
         }
     }
@@ -132,14 +107,14 @@ impl State {
                     _ = read(OWN, text).map_err(|mistake| Noticed::BadLesson(mistake.to_text()))?
                 }
                 None if run.is_some() => return Err(Noticed::Torn(Torn::Cut)),
-                None if self.visit.own_lesson.is_none() => {
+                None if self.storage.visit.own_lesson.is_none() => {
                     return Err(Noticed::Torn(Torn::NoLesson));
                 }
                 None => {}
             }
         }
         if let Activity::Lesson { name, .. } = &address.place.activity {
-            self.visit.linked_lesson = Some(name.clone());
+            self.storage.visit.linked_lesson = Some(name.clone());
         }
 
         let is_presenting = address.place.is_presenting;
@@ -147,136 +122,98 @@ impl State {
             && run.is_none()
             && !fragment.is_empty();
         if is_only_settings {
-            address.place = Place { is_presenting, ..self.place() };
+            address.place = Place { is_presenting, ..self.stage.place() };
         }
-        self.set_out(Arrival::new(address, run, Cause::Link));
+        self.navigator().begin_navigation(Navigation::new(address, run, Cause::Link));
         Ok(())
     }
 
     /// Restores an earlier run.
     pub(crate) fn bring_back(&mut self, id: u32) {
-        let Some(kept) = self.runs.get(id) else { return };
-        self.ui.dialog = None;
+        let Some(kept) = self.storage.runs.get(id) else { return };
+        self.stage.ui.dialog = None;
         match kept.run.clone() {
-            Run::Text(text) if kept.demo.is_some() => self.open_in_editor(text.to_string()),
-            _ if self.own_run().keeping.id == Some(id) => self.go_home(),
+            Run::Text(text) if kept.demo.is_some() => {
+                self.editor().open_in_editor(text.to_string())
+            }
+            _ if self.stage.own_run().keeping.id == Some(id) => self.navigator().go_home(),
             Run::Text(text) => self.open_run(Source::Before(id), &text),
-            Run::Here(timeline) => self.take_run(Rc::unwrap_or_clone(timeline), Some(id)),
+            Run::Here(timeline) => {
+                self.navigator().take_run(Rc::unwrap_or_clone(timeline), Some(id))
+            }
+        }
+    }
+
+    /// Opens a saved run.
+    pub(crate) fn load(&mut self, name: String, bytes: &[u8]) {
+        match decode_whole(bytes) {
+            Ok(text) => self.open_run(Source::File(name), &text),
+            Err(why) => self.stage.ui.refuse_file(name, why),
         }
     }
 
     pub(crate) fn open_run(&mut self, source: Source, text: &str) {
-        self.ui.dialog = None;
+        self.stage.ui.dialog = None;
         let mut address = Address::default();
-        address.place.is_presenting = self.ui.presenting;
+        address.place.is_presenting = self.stage.ui.presenting;
         if let Source::Before(id) = source
-            && let Some(origin) = self.runs.get(id).and_then(|kept| kept.origin.as_ref())
+            && let Some(origin) = self.storage.runs.get(id).and_then(|kept| kept.origin.clone())
         {
-            address.place.activity =
-                Activity::Lesson { name: origin.lesson.clone(), step: origin.step };
+            address.place.activity = Activity::Lesson { name: origin.lesson, step: origin.step };
             // a teacher's lesson that is open may have newer words for the same task
-            if self.step_of_run(id).is_none() {
-                address.own_lesson.clone_from(&origin.own_lesson);
+            if self.navigator().step_of_run(id).is_none() {
+                address.own_lesson = origin.own_lesson;
             }
         }
 
         match parse_run(source, text) {
-            Ok(run) => self.set_out(Arrival::new(address, Some(run), Cause::Choice)),
-            Err(why) => self.ui.warn(why),
+            Ok(run) => self.navigator().begin_navigation(Navigation::new(
+                address,
+                Some(run),
+                Cause::Choice,
+            )),
+            Err(why) => self.stage.ui.warn(why),
         }
     }
 
-    pub(crate) fn refuse_file(&mut self, name: String, why: Text) {
-        self.ui.dialog = None;
-        self.ui.warn(Noticed::Refused(Source::File(name), why));
-    }
-
-    /// Makes a timeline the visitor's run, paused. `id` is the kept run that it continues.
-    pub fn take_run(&mut self, timeline: Timeline, id: Option<u32>) {
-        self.stop_arrival();
-        self.go_home();
-        self.ui.learn = None;
-        self.lab.put(timeline);
-        self.runs.recognize(&mut self.lab, id);
-        self.lab.recall();
-        self.show_viewpoint(None);
-    }
-
-    fn set_out(&mut self, next: Arrival) {
-        if let Activity::Lesson { .. } = next.address.place.activity {
-            self.library.load();
-        }
-        match &mut self.arrival {
-            // the visitor's run still has to come back, wherever they go next
-            Some(Arrival { cause: Cause::Reload(_), address, .. }) if next.run.is_none() => {
-                *address = next.address
-            }
-            Some(_) | None => {
-                self.stop_arrival();
-                self.arrival = Some(next);
-            }
-        }
-    }
-
-    pub(crate) fn stop_arrival(&mut self) {
-        if self.arrival.take().is_some() {
-            self.ui.notice.take_if(|notice| matches!(notice.what, Noticed::Opening { .. }));
-            self.show_link(self.fragment(&self.place()));
-        }
-    }
-
-    /// Stops waiting for lessons that couldn't be loaded. A run still opens.
-    pub(crate) fn arrive_without_lesson(&mut self) {
-        if self.library.is_lost()
-            && let Some(arrival) = &mut self.arrival
-        {
-            arrival.address.place = Place::default();
-        }
-    }
-
-    /// Replays the next part of a run, and opens the place once everything is there. Returns true if there's more to replay.
-    pub(crate) fn continue_arrival(&mut self, now_ms: f64) -> bool {
-        let has_lessons = self.library.course.is_some();
-        let is_ready = |arrival: &mut Arrival| {
-            has_lessons
-                || !matches!(&arrival.address.place.activity, Activity::Lesson { name, .. } if name != OWN)
+    /// Replays the next part of a run, and opens the place once everything is there. Returns the messages that have waited for that.
+    pub(crate) fn continue_navigation(&mut self) -> Vec<Msg> {
+        let Some(mut navigation) = self.stage.navigation.take_if(|it| it.is_ready(self.library))
+        else {
+            return Vec::new();
         };
-        let Some(mut arrival) = self.arrival.take_if(is_ready) else { return false };
-        self.ui.notice.take_if(|notice| matches!(notice.what, Noticed::Opening { .. }));
-        if let Some((source, opening)) = &mut arrival.run {
+        self.stage.ui.notice.take_if(|notice| matches!(notice.what, Noticed::Opening { .. }));
+        if let Some((source, opening)) = &mut navigation.run {
             match opening.replay(OPEN_AT_ONCE) {
                 Ok(true) => {}
                 Ok(false) => {
                     let (done, all) = opening.progress();
-                    self.ui.inform(Noticed::Opening { source: source.clone(), done, all });
-                    self.arrival = Some(arrival);
-                    return true;
+                    self.stage.ui.inform(Noticed::Opening { source: source.clone(), done, all });
+                    self.stage.navigation = Some(navigation);
+                    return Vec::new();
                 }
                 Err(error) => {
-                    self.ui.warn(Noticed::Refused(source.clone(), error.to_text()));
+                    self.stage.ui.warn(Noticed::Refused(source.clone(), error.to_text()));
                     self.show_link(self.bar.fragment.clone());
-                    return false;
+                    return Vec::new();
                 }
             }
         }
-        let posted = std::mem::take(&mut arrival.posted);
-        self.arrive(arrival);
-        for msg in posted {
-            self.update(msg, now_ms);
-        }
-        false
+        let posted = std::mem::take(&mut navigation.posted);
+        self.finish_navigation(navigation);
+        posted
     }
 
-    fn arrive(&mut self, Arrival { mut address, run, cause, .. }: Arrival) {
+    fn finish_navigation(&mut self, Navigation { mut address, run, cause, .. }: Navigation) {
         // the step that is being left is kept by the rules of the mode that it was open in
-        self.keep_guided_run();
+        self.storage.keep_guided_run(self.stage);
         if let Some(text) = address.own_lesson.take() {
-            self.go_home();
-            self.set_own_lesson(OwnLesson { name: OWN.into(), text });
-            self.visit.is_editing = false;
+            self.navigator().go_home();
+            self.storage.set_own_lesson(self.stage, OwnLesson { name: OWN.into(), text });
+            self.stage.wants_editor = false;
         }
-        self.ui.presenting = address.place.is_presenting;
-        self.ui.learn = None;
+        self.stage.ui.presenting = address.place.is_presenting;
+        self.stage.ui.learn = None;
         if let Some((source, opening)) = run {
             self.finish_run(source, opening, &mut address);
         }
@@ -288,24 +225,24 @@ impl State {
         } else {
             self.enter(&address.place);
         }
-        if let Some(terminal) = address.terminal.filter(|_| self.guide.session().is_none()) {
-            self.ui.terminal = terminal;
+        if let Some(terminal) = address.terminal.filter(|_| self.stage.guide.session().is_none()) {
+            self.stage.ui.terminal = terminal;
         }
         if let Some(page) = address.place.learn {
             // Back returns to the results of a search
             let query = std::mem::take(&mut self.library.query);
-            self.show_learn(page);
+            self.navigator().show_learn(page);
             if is_history && self.library.opened_from == Some(page) {
                 self.library.query = query;
             }
         }
-        self.keep_up();
+        self.navigator().keep_up();
         if is_choice {
             self.write_address(true);
         } else if is_link {
             self.show_link(self.bar.fragment.clone());
         } else {
-            self.show_link(self.fragment(&self.place()));
+            self.show_link(self.links().fragment(&self.stage.place()));
         }
     }
 
@@ -318,54 +255,58 @@ impl State {
         let is_link = source == Source::Link;
         if drift != Drift::default() {
             let has_corrected_program = has_corrected_program(&timeline);
-            self.ui.inform(Noticed::Drifted { source, drift, has_corrected_program });
+            self.stage.ui.inform(Noticed::Drifted { source, drift, has_corrected_program });
         } else if source != Source::Reload {
-            self.ui.inform(Noticed::Loaded(source));
+            self.stage.ui.inform(Noticed::Loaded(source));
         }
         if let Activity::Lesson { name, step } = &address.place.activity
             && is_link
-            && let Some(mut session) = self.find_figure(name, *step, address.place.side)
+            && let Some(mut session) = self.navigator().find_figure(name, *step, address.place.side)
         {
             // the run isn't the position's outcome any more
             if session.knob().is_some() {
                 session.answers.position = address.place.position;
                 session.begin_detour();
             }
-            self.open_linked_step(session, timeline, address);
-            address.place.activity = self.place().activity;
+            self.navigator().open_linked_step(session, timeline, address);
+            address.place.activity = self.stage.place().activity;
             return;
         }
         if let Some(kept) = kept {
-            match self.step_of_run(kept) {
-                Some(session) => self.resume_homework(session, timeline, id),
+            match self.navigator().step_of_run(kept) {
+                Some(session) => self.navigator().resume_homework(session, timeline, id),
                 None => {
-                    self.runs.withdraw_offers(|it| it.id == kept);
-                    self.take_run(timeline, id);
+                    self.storage.runs.withdraw_offers(|it| it.id == kept);
+                    self.navigator().take_run(timeline, id);
                 }
             }
-            let Place { activity, side, position, .. } = self.place();
+            let Place { activity, side, position, .. } = self.stage.place();
             address.place = Place { activity, side, position, ..address.place.clone() };
             return;
         }
 
-        self.take_run(timeline, None);
+        self.navigator().take_run(timeline, None);
         if is_link && address.place.story.is_some() {
             // time may have gone on after the story's step
-            let moment = self.lab.timeline().cursor();
+            let moment = self.stage.lab.timeline().cursor();
             self.go_to(&address.place);
             let is_at_step = |it: &StoryCursor| it.story.step_at(moment) == it.done.checked_sub(1);
-            if self.guide.story_cursor().is_some_and(is_at_step) {
-                self.lab.seek(moment);
+            if self.stage.guide.story_cursor().is_some_and(is_at_step) {
+                self.stage.lab.seek(moment);
             }
         }
     }
 
     /// Returns to the moment and the view from before a reload.
-    fn resume(&mut self, place: &Place, last: LastSeen) {
+    pub(crate) fn resume(&mut self, place: &Place, last: LastSeen) {
         if let Some(run) = &last.run {
-            run.restore(&mut self.lab);
-            self.runs.offered =
-                self.earlier_runs().first().filter(|_| last.offers_run).map(|run| run.id);
+            run.restore(&mut self.stage.lab);
+            self.storage.runs.offered = self
+                .storage
+                .earlier_runs(self.stage, self.library)
+                .first()
+                .filter(|_| last.offers_run)
+                .map(|run| run.id);
         }
         // from another site, the browser may have come back to an earlier entry
         let has_lost_step =
@@ -376,56 +317,59 @@ impl State {
             return self.enter(place);
         }
         self.go_to_activity(place, last.step);
-        if let Guide::Lesson { session, .. } = &mut self.guide {
+        if let Guide::Lesson { session, .. } = &mut self.stage.guide {
             session.looked_up_from = last.looked_up_from;
         }
         self.go_to(place);
-        if let Some(playhead) = last.in_story.filter(|_| self.guide.story_session().is_some()) {
-            self.lab.return_to(playhead);
+        if let Some(playhead) = last.in_story.filter(|_| self.stage.guide.story_session().is_some())
+        {
+            self.stage.lab.return_to(playhead);
         }
         if let Some((bookmark, done)) = &last.story_detour {
-            self.resume_detour(bookmark, *done);
-            self.show_viewpoint(place.viewpoint);
+            self.navigator().resume_detour(bookmark, *done);
+            self.stage.show_viewpoint(place.viewpoint);
         }
         if last.is_example_playing {
-            self.play_example_on();
+            self.stage.player().play_example_on();
         }
-        last.details.restore(&mut self.ui);
+        last.details.restore(&mut self.stage.ui);
     }
 
     /// Goes to a place. If that opens an example or another of its steps, it plays on from there.
     fn enter(&mut self, place: &Place) {
-        let before = self.place();
+        let before = self.stage.place();
         self.go_to(place);
 
         // choosing another view stops a story
         let is_new_story = before.story != place.story && place.viewpoint.is_none();
         if is_new_story || place.story.is_none() && before.activity != place.activity {
-            self.play_example_on();
+            self.stage.player().play_example_on();
         }
     }
 
     /// Goes to a place. Whatever is already as it says stays untouched.
-    fn go_to(&mut self, place: &Place) {
+    pub(crate) fn go_to(&mut self, place: &Place) {
         self.go_to_activity(place, None);
-        if self.place_on_stage().position != place.position {
-            self.turn_knob(place.position);
+        if self.stage.place_on_stage().position != place.position {
+            self.reader().turn_knob(place.position);
         }
         let plot = place.story.map(|story| story.plot);
         // a story that the visitor has taken over can't go to another step
-        let has_left_story = self.guide.detour().is_some() && self.place().story != place.story;
-        if self.guide.story_session().map(|it| it.plot) != plot || has_left_story {
-            self.close_story();
+        let has_left_story =
+            self.stage.guide.detour().is_some() && self.stage.place().story != place.story;
+        if self.stage.guide.story_session().map(|it| it.plot) != plot || has_left_story {
+            self.navigator().leave_story();
             if let Some(Plot::Example { member, .. }) = plot {
-                self.show_viewpoint(Some(Viewpoint { level: Level::Member, member: Some(member) }));
+                self.stage
+                    .show_viewpoint(Some(Viewpoint { level: Level::Member, member: Some(member) }));
             }
             if let Some(plot) = plot {
-                self.open_story(plot);
+                self.navigator().open_story(plot);
             }
         }
-        if let (Some(story), Guide::Story(session)) = (place.story, &mut self.guide) {
+        if let (Some(story), Guide::Story(session)) = (place.story, &mut self.stage.guide) {
             if session.cursor.done != story.step + 1 {
-                session.cursor.go(story.step, &mut self.lab);
+                session.cursor.go(story.step, &mut self.stage.lab);
             }
             // no story plays on the ring, or in another member
             let level = place
@@ -434,30 +378,32 @@ impl State {
                 .filter(|level| *level != Level::Cluster);
             let viewpoint =
                 Viewpoint { level: level.unwrap_or(Level::Member), ..session.cursor.viewpoint() };
-            self.show_viewpoint(Some(viewpoint));
-        } else if self.place().viewpoint != place.viewpoint {
-            self.show_viewpoint(place.viewpoint);
+            self.stage.show_viewpoint(Some(viewpoint));
+        } else if self.stage.place().viewpoint != place.viewpoint {
+            self.stage.show_viewpoint(place.viewpoint);
         }
     }
 
     fn go_to_activity(&mut self, place: &Place, before_reload: Option<Work>) {
-        let here = self.place_on_stage();
+        let here = self.stage.place_on_stage();
         match &place.activity {
             activity if here.activity == *activity && here.side == place.side => {
-                if let Some(session) = self.guide.session().filter(|it| it.is_section()) {
-                    self.article.jump_to(session);
+                if let Some(session) = self.stage.guide.session().filter(|it| it.is_section()) {
+                    self.stage.article.jump_to(session);
                 }
             }
-            Activity::FreePlay => self.go_home(),
-            Activity::Rehearsal(setup) => self.open_rehearsal(*setup),
-            Activity::Lesson { name, step } => match self.find_figure(name, *step, place.side) {
-                Some(session) => self.open_step(session, before_reload),
-                None if name == OWN => self.ui.warn(Noticed::Torn(Torn::NoLesson)),
-                None => {
-                    self.ui.warn(Noticed::Torn(Torn::UnknownLesson));
-                    self.show_learn(LearnPage::Topics);
+            Activity::FreePlay => self.navigator().go_home(),
+            Activity::Rehearsal(setup) => self.navigator().open_rehearsal(*setup),
+            Activity::Lesson { name, step } => {
+                match self.navigator().find_figure(name, *step, place.side) {
+                    Some(session) => self.navigator().open_step(session, before_reload),
+                    None if name == OWN => self.stage.ui.warn(Noticed::Torn(Torn::NoLesson)),
+                    None => {
+                        self.stage.ui.warn(Noticed::Torn(Torn::UnknownLesson));
+                        self.navigator().show_learn(LearnPage::Topics);
+                    }
                 }
-            },
+            }
         }
     }
 }

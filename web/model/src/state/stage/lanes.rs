@@ -1,11 +1,12 @@
 //! What the tools of the lanes do, and when the visitor's choices there end.
 
-use super::{State, ui::lanes::LanesMsg};
+use super::Stage;
+use crate::state::ui::lanes::LanesMsg;
 use figures::read::lanes::Scope;
 
-impl State {
-    pub(super) fn change_lanes(&mut self, msg: LanesMsg) {
-        self.hold();
+impl Stage {
+    pub(crate) fn update_lanes(&mut self, msg: LanesMsg) {
+        self.lab.clock.stop_beats();
         let (lanes, lab) = (&mut self.ui.lanes, &mut self.lab);
         match msg {
             LanesMsg::Fit(scope) => {
@@ -32,7 +33,7 @@ impl State {
     }
 
     /// Turns to a new action. Those of a live cluster come too often for that.
-    pub(super) fn keep_lanes_up(&mut self) {
+    pub(crate) fn keep_lanes_up(&mut self) {
         let (lanes, lab) = (&mut self.ui.lanes, &self.lab);
         let run = (lab.record_id, if lab.is_live() { 0 } else { lab.timeline().acts().len() });
         let before = std::mem::replace(&mut lanes.made_for, run);

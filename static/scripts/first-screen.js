@@ -47,8 +47,8 @@
   /** Returns the saved screen that the program would begin with, if there's one. */
   function savedScreen() {
     const isHome = /^(#lang=(en|zh))?$/.test(location.hash);
-    // an entry with a state is a visit that goes on
-    if (!isHome || history.state !== null || document.querySelector('meta[name=live]')) return null;
+    // an entry with a state is a visit that goes on, and a frame or a live cluster has no cat
+    if (!isHome || history.state !== null || window !== parent || document.querySelector('meta[name=live]')) return null;
     return document.querySelector(`#boot .page:lang(${language()})`);
   }
 
@@ -77,8 +77,6 @@
 
     const isNarrow = matchMedia('(max-width: 719px), (max-width: 1279px) and (max-height: 599px)').matches;
     screen.classList.toggle('narrow', isNarrow);
-    // a link has another seed, even if it only names a language
-    screen.classList.toggle('without-timers', location.hash !== '');
     screen.classList.add('shown');
     const ring = nearestRing(canvas);
     ring.classList.add('shown');

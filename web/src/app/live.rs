@@ -2,12 +2,13 @@
 //! several times a second, and posts the visitor's commands. `cluster/src/net/page.rs` has the other end.
 
 use super::App;
-use crate::browser::{dom, loaded};
+use crate::browser::{device, dom, loaded};
 use engine::lab::script::share;
 use gloo_timers::callback::Timeout;
 use model::state::{
     State,
     msg::{LiveMsg, Msg},
+    storage::device::Device,
     ui::notice::Noticed,
 };
 use wasm_bindgen_futures::spawn_local;
@@ -67,7 +68,7 @@ impl Link {
 impl App {
     /// Looks whether there's a live cluster, and joins it unless the address leads somewhere else.
     pub(super) fn find_live(&mut self) {
-        self.live = dom::find("meta[name=live]").map(|_| Link::default());
+        self.live = device::Browser.has_live_cluster().then(Link::default);
         if self.live.is_some() && self.state.borrow().bar.wants_live {
             self.ask_live(None);
         }

@@ -87,6 +87,10 @@ impl Device for Browser {
         dom::window().parent().ok().flatten().is_some_and(|parent| parent != dom::window())
     }
 
+    fn has_live_cluster(&self) -> bool {
+        dom::find("meta[name=live]").is_some()
+    }
+
     fn date(&self) -> f64 {
         js_sys::Date::now()
     }

@@ -20,7 +20,10 @@ use figures::{
         Style, Transition,
     },
 };
-use model::{state::lab::Lab, text::Words};
+use model::{
+    state::{lab, lab::Lab},
+    text::Words,
+};
 
 const LAPTOP: (i32, i32) = (994, 558);
 const N1: MachineId = MachineId(1);
@@ -99,8 +102,8 @@ fn every_message_of_a_read_says_what_it_wants() {
 }
 
 #[test]
-fn the_first_screen_has_one_candidate_and_no_cards() {
-    let mut lab = crate::support::tab::Tab::open("").state.stage.lab;
+fn the_first_election_has_one_candidate_and_no_cards() {
+    let mut lab = Lab::new(lab::newest(5, lab::HOME_SEED));
     assert_eq!(
         words_in_flight(&mut lab, 250),
         [Phrase::PreVote, Phrase::Yes, Phrase::Vote, Phrase::Heartbeat]

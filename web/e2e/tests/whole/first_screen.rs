@@ -15,11 +15,11 @@ const HAS_RING: &str =
     "[...document.querySelectorAll('.scene [data-member]')].some(it => it.checkVisibility())";
 
 /// The words and the boxes of all that stays in its place.
-const LOOKS: &str = "[...document.querySelectorAll(`header.top > :not(.skip), .welcome, .say h1, .say .more, .prompt, .run, .door, .canvas,
+const LOOKS: &str = "[...document.querySelectorAll(`header.top > :not(.skip), .say h1, .say .more, .prompt, .run, .door, .canvas,
         .is-network, [data-member] > :first-child`)]
     .filter(it => it.checkVisibility()).map(it => {
         const { x, y, width, height } = it.getBoundingClientRect();
-        return [it.matches('.welcome, h1, .more, .door') ? it.textContent : '', [x, y, width, height]];
+        return [it.matches('h1, .more, .door') ? it.textContent : '', [x, y, width, height]];
     })";
 
 /// What a ring consists of. Where its labels are depends on this machine's typeface.
@@ -142,7 +142,8 @@ async fn an_address_that_opens_something_else_shows_no_ring() -> Answer {
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_saved_screen_has_the_language_and_the_theme_that_you_chose() -> Answer {
-    const CHOICES: &str = "[document.querySelector('.page.shown, #app > .page').querySelector('.welcome').textContent,
+    const CHOICES: &str =
+        "[document.querySelector('.page.shown, #app > .page').querySelector('.say h1').textContent,
         getComputedStyle(document.body).backgroundColor]";
     let (site, browser) = (Site::start(), Browser::start().await?);
     browser.prefers(Scheme::Light, true).await?;

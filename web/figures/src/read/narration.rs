@@ -274,7 +274,7 @@ impl Narration {
 
     /// Returns true if a member has become the leader since the last action.
     pub(super) fn has_elected(&self, member: MachineId) -> bool {
-        // on the first screen, its tally would never go
+        // in a new cluster, its tally would never go
         let is_first =
             self.past.first().is_some_and(|it| matches!(it.kind, StepKind::Started { .. }));
         let is_elected =

@@ -50,8 +50,9 @@ impl State {
     }
 
     fn off_screen() -> State {
-        let mut state = State::new(Rc::new(NoDevice), Entry::default(), "en");
-        // otherwise it would go on to open its empty address
+        // any link saves the time for the opening's run
+        let entry = Entry { fragment: "view=ring".into(), visit: None };
+        let mut state = State::new(Rc::new(NoDevice), entry, "en");
         state.stage.cancel_navigation();
         state
     }
@@ -267,6 +268,10 @@ impl Device for NoDevice {
     fn replace_entry(&self, _: Entry) {}
 
     fn is_framed(&self) -> bool {
+        false
+    }
+
+    fn has_live_cluster(&self) -> bool {
         false
     }
 

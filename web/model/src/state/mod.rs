@@ -77,9 +77,6 @@ pub struct State {
     pub bar: AddressBar,
 }
 
-/// With this seed, the first election has a single candidate.
-const FIRST_SCREEN_SEED: u64 = 23;
-
 /// Links and frames that bring no run of their own count on this cluster.
 const LINK_SEED: u64 = 1;
 
@@ -97,10 +94,8 @@ impl State {
             ),
             ..UiState::default()
         };
+        let mut stage = Stage::new(first_lab(&*device, &fragment), ui);
         let storage = Storage::load(device, entry.visit);
-
-        let seed = if fragment.is_empty() { FIRST_SCREEN_SEED } else { LINK_SEED };
-        let mut stage = Stage::new(Lab::new(lab::newest(5, seed)), ui);
         stage.lab.keeping.owner = Owner::Visitor;
         stage.autoplay.loops = address::has(&fragment, address::AUTOPLAY);
         stage.wants_editor = storage.visit.is_editing;
@@ -195,4 +190,15 @@ impl State {
     pub fn links(&self) -> Links<'_> {
         Links { stage: &self.stage, storage: &self.storage, bar: &self.bar }
     }
+}
+
+/// Returns the run that an address begins with, until its own is open.
+fn first_lab(device: &dyn Device, fragment: &str) -> Lab {
+    // in Chinese, the page itself writes the language into its home address
+    let is_home = fragment.is_empty() || fragment.starts_with("lang=") && !fragment.contains('&');
+    // scripts in the page around a frame count on an empty store
+    if is_home && !device.is_framed() && !device.has_live_cluster() {
+        return Lab::opening();
+    }
+    Lab::new(lab::newest(5, if fragment.is_empty() { lab::HOME_SEED } else { LINK_SEED }))
 }

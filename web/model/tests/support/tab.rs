@@ -55,6 +55,7 @@ pub struct Window {
     /// The entries after it, the next one last.
     pub future: RefCell<Vec<Entry>>,
     pub is_framed: bool,
+    pub has_live_cluster: bool,
 }
 
 impl Window {
@@ -103,6 +104,10 @@ impl Device for Window {
 
     fn is_framed(&self) -> bool {
         self.is_framed
+    }
+
+    fn has_live_cluster(&self) -> bool {
+        self.has_live_cluster
     }
 
     fn date(&self) -> f64 {

@@ -8,7 +8,8 @@ use crate::{
     ui::{icon, send},
     views::{learn, page::view::View, pictures::lanes::compare_reads},
 };
-use engine::{base::MachineId, lab::lesson::course::FIRST_LESSON};
+use account::survey::recent_acts;
+use engine::{base::MachineId, lab::lesson::course::FIRST_LESSON, sim::Action};
 use figures::{gesture::Verb, text::names};
 use model::{
     present::{
@@ -31,7 +32,7 @@ use yew::prelude::*;
 pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
     let shortcut = after_restore(view, on).or_else(|| shortcut(view, on));
 
-    let (repairs, faults): (Vec<_>, Vec<_>) = suggest::alternatives(&view.frame)
+    let (repairs, mut faults): (Vec<_>, Vec<_>) = suggest::alternatives(&view.frame)
         .into_iter()
         .partition(|it| matches!(it.label, Label::Cluster(action) if action.is_repair()));
     let request = match view.frame.request {
@@ -50,12 +51,13 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
 
     let mut links: Vec<Html> = shortcut.into_iter().chain(request).collect();
     links.truncate(if repairs.is_empty() { LINES } else { LINES - 1 });
-    let mut others = repairs
-        .into_iter()
-        .rev()
-        .chain(faults.into_iter().rev())
-        .take(LINES - links.len())
-        .collect::<Vec<_>>();
+    // the first fault to try is a crash of the leader, because the visitor hasn't seen an election
+    let mut acts = recent_acts(view.state.stage.lab.timeline());
+    if acts.any(|act| matches!(act.action, Action::Crash { .. })) {
+        faults.reverse();
+    }
+    let mut others =
+        repairs.into_iter().rev().chain(faults).take(LINES - links.len()).collect::<Vec<_>>();
     // a machine comes before the network
     others.order_by_key(|it| matches!(it.label, Label::Cluster(action) if action.is_on_network()));
     links.extend(others.into_iter().map(|it| {

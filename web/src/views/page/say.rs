@@ -134,9 +134,11 @@ fn claim(view: &View, level: &LevelParts, on: &Callback<Msg>) -> Html {
     let own = html! { <>{ level.headline.clone() }if !level.about.is_empty() { <p class="more">{ &level.about }</p> }</> };
 
     match share(view) {
+        Share::Whole if is_first_screen(view) && lab.is_at_opening() => html! {
+            <><h1>{ text.welcome }</h1><p class="more">{ text.why_etcd }</p></>
+        },
         Share::Whole => html! {
             <>
-                if is_first_screen(view) { <p class="welcome"><b>{ text.welcome }</b>{ " " }{ text.place }</p> }
                 <h1>{ title }</h1>
                 if let Some(gist) = gist { <p class="gist" aria-hidden="true">{ gist }</p> }
                 <p class="more">{ reason }{ " " }{ links }</p>

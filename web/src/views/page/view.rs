@@ -1,12 +1,7 @@
 //! The value that the page is drawn from.
 
 use crate::views::files::Opened;
-use account::{
-    Motion, Part,
-    cluster::frame::Frame,
-    steps::Step,
-    survey::{needs_login, recent_acts},
-};
+use account::{Motion, Part, cluster::frame::Frame, steps::Step, survey::needs_login};
 use engine::sim::{MomentId, check::Violation};
 use figures::options::{HandleVisibility, Selection};
 use model::{
@@ -17,7 +12,10 @@ use model::{
     },
     state::{
         State,
-        lab::clock::{playback::Playback, wait::Wait},
+        lab::{
+            clock::{playback::Playback, wait::Wait},
+            own_acts,
+        },
         stage::{example::ExampleView, mode::PageMode},
         storage::runs::EarlierRun,
         ui::{UiState, level::Level, panes::Width},
@@ -86,7 +84,7 @@ impl View<'_> {
         let since = if self.mode.is_on_detour { 0 } else { self.mode.scene_set_at };
         self.mode.handles == Some(HandleVisibility::Shown)
             && !lab.is_live()
-            && recent_acts(lab.timeline()).next().is_some_and(|act| act.moment > since)
+            && own_acts(lab.timeline()).next().is_some_and(|act| act.moment > since)
     }
 
     /// Returns the moment at which the logs are those of the Raft paper's Figure 7, if the picture has those logs.

@@ -12,6 +12,7 @@ use super::{
     request::{Program, Waiting, is_program},
     watcher::{self, Watcher, WatcherState},
 };
+use crate::state::lab::own_acts;
 use account::{
     decisions::command::ended_commands, request::obstacle::Obstacle, survey::recent_acts,
 };
@@ -88,7 +89,7 @@ impl<'a> Situation<'a> {
         let is_of_program = |act: &Act| {
             self.lab.is_live() && act.action.client().is_some_and(|client| client != TERMINAL)
         };
-        recent_acts(self.timeline).find(|act| !is_of_program(act))
+        own_acts(self.timeline).find(|act| !is_of_program(act))
     }
 
     pub(super) fn outcome(&self, state: &Headline) -> Option<Outcome> {

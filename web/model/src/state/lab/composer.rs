@@ -1,7 +1,10 @@
 //! A request that is put together without typing, and its command of etcdctl.
 
 use super::Lab;
-use crate::stable_sort::Order;
+use crate::{
+    stable_sort::Order,
+    state::lab::{given_put, own_acts},
+};
 use account::survey::{foremost, is_removed, key_of, new_client, recent_acts, servers};
 use engine::{
     base::{Bytes, MachineId, quote},
@@ -81,7 +84,8 @@ impl Composer {
     /// Returns the chosen verb. Without one, a read follows a write.
     pub fn verb(&self, timeline: &Timeline) -> Verb {
         let last = requests(timeline).find(|request| key_of(request).is_some());
-        self.verb.unwrap_or(if let Some(Request::Put(_)) = last { Verb::Get } else { Verb::Put })
+        let has_written = matches!(last, Some(Request::Put(_))) && has_write(timeline);
+        self.verb.unwrap_or(if has_written { Verb::Get } else { Verb::Put })
     }
 
     pub fn key(&self, timeline: &Timeline) -> Bytes {
@@ -274,10 +278,11 @@ fn prefix_of(key: &Bytes) -> Bytes {
     key.iter().rposition(|byte| *byte == b'/').map_or(key.clone(), |slash| key[..=slash].into())
 }
 
-/// Returns true once you've sent a put, or a store has a key.
+/// Returns true once you've sent a put, or a store has a key that wasn't given.
 pub fn has_write(timeline: &Timeline) -> bool {
-    foremost(timeline.world()).is_some_and(|server| server.store().revision() > 1)
-        || requests(timeline).any(|request| matches!(request, Request::Put(_)))
+    let first = 1 + i64::from(given_put(timeline).is_some());
+    foremost(timeline.world()).is_some_and(|server| server.store().revision() > first)
+        || own_acts(timeline).any(|act| matches!(act.action.request(), Some(Request::Put(_))))
 }
 
 /// Returns a lease that has no key yet.

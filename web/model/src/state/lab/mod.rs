@@ -37,16 +37,18 @@ use engine::{
     text,
 };
 use figures::options::Selection;
-pub use start::{before_first_election, newest};
+pub use start::{HOME_SEED, before_first_election, given_put, newest, own_acts};
 use std::sync::atomic::{AtomicU32, Ordering};
-pub use terminal::order::is_request;
-pub use terminal::typed::{UNDO, is_help};
 use terminal::{
     Terminals,
     pending::UnderWay,
     question,
     scrollback::{Block, FIRST, LineKind, TerminalId},
     typed::{self, NextCommand, Typed, parse},
+};
+pub use terminal::{
+    order::is_request,
+    typed::{UNDO, is_help},
 };
 
 /// A run, with its playback and its terminals.
@@ -85,6 +87,14 @@ impl Lab {
     /// Creates a lab whose cluster is shortly before its first election. It plays.
     pub fn new(scenario: Scenario) -> Lab {
         Lab::with(before_first_election(scenario), true)
+    }
+
+    /// Creates the lab of the first screen. It plays.
+    pub fn opening() -> Lab {
+        let mut lab = Lab::with(start::opening(), true);
+        lab.clock.skipped = lab.timeline.cursor();
+        lab.keeping.given = 1;
+        lab
     }
 
     /// Creates a lab with a paused cluster.
@@ -233,9 +243,19 @@ impl Lab {
         has_work && !self.is_live()
     }
 
-    /// Returns true if something was done to this cluster.
+    /// Returns true if something was done to this cluster, besides the opening's put.
     pub fn has_actions(&self) -> bool {
-        !self.timeline.acts().is_empty() || self.timeline.acts_in_all() > 0
+        self.action_count() > 0
+    }
+
+    /// Counts those actions, on all branches.
+    pub fn action_count(&self) -> usize {
+        self.timeline.acts_in_all() - usize::from(given_put(&self.timeline).is_some())
+    }
+
+    /// Returns true at the present of the opening, until the visitor acts.
+    pub fn is_at_opening(&self) -> bool {
+        given_put(&self.timeline).is_some() && !self.has_actions() && !self.timeline.in_the_past()
     }
 
     /// Returns true if any branch has messages of real programs, which may contain secrets.

@@ -1,10 +1,49 @@
 //! Where a new cluster starts for the visitor.
+//!
+//! The first screen has an **opening**: a real run with an election and one put in its past. That
+//! put is given, like a lesson's commands. It's recognised by the run alone, so it stays given
+//! after a reload, in a link and among the earlier runs.
 
+use account::survey::recent_acts;
 use engine::{
     base::{Release, Time},
-    lab::insight::{Fact, why::leader::no_leader},
-    sim::{Scenario, timeline::Timeline},
+    etcd::server::Request,
+    lab::{
+        insight::{Fact, why::leader::no_leader},
+        lesson::play,
+    },
+    sim::{
+        MomentId, Scenario,
+        timeline::{Act, Timeline},
+    },
 };
+
+/// With this seed, the first election has a single candidate.
+pub const HOME_SEED: u64 = 23;
+/// By then, the members have written all their entries about themselves.
+const GIVEN_AT: Time = Time::from_ms(6000);
+
+/// Returns the run of the first screen, once every member has stored the cat.
+pub fn opening() -> Timeline {
+    let mut timeline = Timeline::new(newest(5, HOME_SEED));
+    timeline.advance(GIVEN_AT);
+    play::run(&mut timeline, "put pet cat --endpoints=n1");
+    play::run(&mut timeline, "run 500ms");
+    timeline
+}
+
+/// Returns the moment of the given put, if this run began as the opening.
+pub fn given_put(timeline: &Timeline) -> Option<MomentId> {
+    let act = timeline.acts().first().filter(|act| act.at == GIVEN_AT)?;
+    let is_cat = matches!(act.action.request(), Some(Request::Put(put)) if *put.key == *b"pet" && *put.value == *b"cat");
+    (is_cat && *timeline.scenario() == newest(5, HOME_SEED)).then_some(act.moment)
+}
+
+/// Returns the visitor's last actions up to the playhead, the newest first.
+pub fn own_acts(timeline: &Timeline) -> impl Iterator<Item = &Act> {
+    let given = given_put(timeline);
+    recent_acts(timeline).filter(move |act| Some(act.moment) != given)
+}
 
 /// Returns a cluster that the page starts by itself. Its command names the release, because in a saved run `cluster` without a
 /// version means 3.5.16.

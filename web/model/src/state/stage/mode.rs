@@ -4,7 +4,10 @@ use super::Stage;
 use crate::state::{
     demo::deck::Deck,
     guide::Guide,
-    lab::composer::{Composer, has_write},
+    lab::{
+        composer::{Composer, has_write},
+        given_put,
+    },
     lesson::session::{LessonSession, Phase},
     story::{cursor::StoryCursor, stories::Plot},
     ui::{level::Level, panes::Width},
@@ -22,7 +25,7 @@ pub struct PageMode<'a> {
     pub is_slide: bool,
     /// The stage is one of a lesson's figures, in its article or on a slide.
     pub is_figure: bool,
-    /// There, whatever has ended by this moment belongs to an earlier section.
+    /// Whatever has ended by this moment isn't news: it belongs to an earlier section, or to the opening.
     pub section_start: Option<MomentId>,
     /// The file that the visitor is in, even while a story interrupts it.
     pub file: Option<&'a Lesson>,
@@ -199,12 +202,20 @@ impl<'a> PageMode<'a> {
         let has_acted = guide.lesson().is_some_and(|it| it.answers.has_acted) && is_own_action;
         let adds_slide = stage.is_at_end_of_demo();
         let handles = handle_visibility(stage);
+        let section_start = match file {
+            Some(session) if stage.is_figure() => session.answers.began,
+            // the opening's put isn't the visitor's, so the ring shows no answer to it
+            _ if stage.ui.level == Level::Cluster && stage.lab.is_at_opening() => {
+                Some(stage.lab.timeline().cursor())
+            }
+            _ => None,
+        };
         PageMode {
             narrator,
             is_article: stage.is_article(),
             is_slide: stage.is_slide(),
             is_figure: stage.is_figure(),
-            section_start: file.filter(|_| stage.is_figure()).and_then(|it| it.answers.began),
+            section_start,
             file: file.map(|session| &*session.lesson),
             keeps_work: file.is_some_and(|session| !session.is_example()),
             step: guide.lesson().map(StepMode::new).unwrap_or_default(),
@@ -217,7 +228,11 @@ impl<'a> PageMode<'a> {
             card: CardMode::new(stage, handles),
             is_on_detour: has_taken_over && !guide.is_example() && !adds_slide,
             tells_action: has_acted && (is_at_work || has_taken_over) && !adds_slide,
-            scene_set_at: guide.lesson().map_or(0, |session| session.answers.since),
+            scene_set_at: guide
+                .lesson()
+                .map(|session| session.answers.since)
+                .or(given_put(stage.lab.timeline()))
+                .unwrap_or(0),
             excused_until: if file.is_some_and(|it| it.step().quiet) {
                 MomentId::MAX
             } else {
@@ -265,7 +280,7 @@ impl Stage {
             && !self.ui.is_embedded
             && !self.is_slide()
             && !self.lab.is_live()
-            && self.lab.timeline().acts_in_all() < 2
+            && self.lab.action_count() < 2
     }
 }
 

@@ -45,6 +45,8 @@ pub trait Device {
     fn replace_entry(&self, entry: Entry);
     /// Returns true if the page is in a frame of another page.
     fn is_framed(&self) -> bool;
+    /// Returns true if a live cluster serves the page.
+    fn has_live_cluster(&self) -> bool;
     /// Returns the milliseconds since 1970.
     fn date(&self) -> f64;
     fn random(&self) -> u32;

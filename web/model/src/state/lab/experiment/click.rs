@@ -1,6 +1,6 @@
 //! Which actions belong to one click, so that one Undo takes all of them back.
 
-use crate::state::lab::Lab;
+use crate::state::lab::{Lab, own_acts};
 use account::survey::recent_acts;
 use engine::{
     etcd::server::Request,
@@ -65,7 +65,7 @@ impl Lab {
             matches!(&act.action, Action::Call { call, .. }
                 if call.task.is_none() && only_reads(&call.request) && !is_open)
         };
-        recent_acts(&self.timeline).find(|act| !is_finished_read(act)).map(|act| act.moment)
+        own_acts(&self.timeline).find(|act| !is_finished_read(act)).map(|act| act.moment)
     }
 
     /// Returns the first of the actions that Undo takes back together.
@@ -75,7 +75,7 @@ impl Lab {
         }
 
         // A run from a link or a file has no clicks, but a gesture changes its links at one instant.
-        let instant = recent_acts(&self.timeline).next()?.at;
+        let instant = own_acts(&self.timeline).next()?.at;
         let links = recent_acts(&self.timeline).take_while(|act| {
             act.at == instant && matches!(act.action, Action::Cut { .. } | Action::Mend { .. })
         });

@@ -4,12 +4,12 @@ use super::{
     pending::UnderWay,
     question::{Question, is_question},
     scrollback::{Block, LineKind, Scrollback, TerminalId},
-    typed::{UNDO, last_act},
+    typed::UNDO,
 };
+use crate::state::lab::own_acts;
 use account::survey::foremost_peer;
-use engine::base::SmallSet;
 use engine::{
-    base::{NOWHERE, Text, ToText},
+    base::{NOWHERE, SmallSet, Text, ToText},
     etcd::{
         etcdctl::Stream,
         server::{RangeRequest, Request, Response, api::address::client_url},
@@ -225,7 +225,9 @@ impl Printer<'_> {
 
     /// Prints what a line is about to undo, if it's `undo`.
     pub fn note_undo(&mut self, line: &str, block: Block) {
-        let Some(act) = last_act(self.timeline).filter(|_| line.trim() == UNDO) else { return };
+        let Some(act) = own_acts(self.timeline).next().filter(|_| line.trim() == UNDO) else {
+            return;
+        };
         let note = text!(
             "# back to before `{}`; another command replaces it, and Play repeats it",
             print::readable(&act.action)

@@ -14,9 +14,9 @@ use figures::{text::Span, words};
 words! {
     /// The headline above the cluster, and what to do next.
     pub struct HeadlineWords {
-        /// Above the headline, on the first visit.
-        place: "It keeps the same keys and values on several machines.";
+        /// The first screen.
         welcome: "Watch etcd work.";
+        why_etcd: "Kubernetes keeps everything in etcd. This is a working copy, tested against real servers. Try to break it.";
         /// One to nine, for the middle and for the start of a sentence.
         numbers: [
             ("one", "One"),

@@ -13,7 +13,7 @@ use super::{
     shell::{Job, JobLength, Resumed, Shells},
     slices::MOMENTS_AT_ONCE,
 };
-use crate::state::lab::Lab;
+use crate::state::lab::{Lab, own_acts};
 use engine::{
     base::MachineId,
     etcd::etcdctl::commands::is_command,
@@ -21,10 +21,7 @@ use engine::{
         self, Command, ParseError, help,
         syntax::{parse::LINE_MAX, token},
     },
-    sim::{
-        Action, MomentId,
-        timeline::{Act, Timeline},
-    },
+    sim::{Action, MomentId, timeline::Timeline},
     text,
 };
 pub use input::Awaited;
@@ -230,7 +227,7 @@ pub(crate) fn parse(timeline: &Timeline, line: &str) -> Result<Option<Command>, 
     if line.trim() != UNDO {
         return script::parse_in(timeline.world(), line);
     }
-    let before = last_act(timeline).map(|act| Some(Command::SeekMoment(act.moment - 1)));
+    let before = own_acts(timeline).next().map(|act| Some(Command::SeekMoment(act.moment - 1)));
     before.ok_or_else(|| ParseError::new(line, 0..line.len(), text!("there's nothing to undo"), ""))
 }
 
@@ -249,11 +246,6 @@ pub(crate) fn lacks_input(mistake: &ParseError) -> bool {
 pub(crate) fn shown(command: &Command) -> String {
     let Command::Call { client, call } = command else { return command.to_string() };
     Command::Call { client: *client, call: Box::new(call.without_passwords()) }.to_string()
-}
-
-/// Returns the last action up to the playhead.
-pub(crate) fn last_act(timeline: &Timeline) -> Option<&Act> {
-    timeline.acts().iter().rfind(|act| act.moment <= timeline.cursor())
 }
 
 impl Terminals {

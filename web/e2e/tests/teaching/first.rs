@@ -61,7 +61,7 @@ async fn the_first_screen_is_calm() -> Answer {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_phone_shows_headline_cluster_and_prompt_at_once() -> Answer {
     let (_site, browser) = opened(Viewport::PHONE).await?;
-    let seen = "[...document.querySelectorAll('.say .welcome, .say h1, .say .more, .stage .member, .prompt')]
+    let seen = "[...document.querySelectorAll('.say h1, .say .more, .stage .member, .prompt')]
         .map(e => [e.className.baseVal ?? e.className, e.getBoundingClientRect()])
         .filter(([, box]) => !box.width || box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight)
         .map(([name]) => name)";

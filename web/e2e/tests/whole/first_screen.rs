@@ -211,7 +211,7 @@ async fn lines_that_you_enter_in_the_saved_screen_run_when_the_program_starts() 
         browser.press("Enter").await?;
     }
     browser.type_text("get").await?;
-    assert_eq!(browser.eval(PROMPT_TEXT).await?, "put pet cat␊put a 1␊get");
+    assert_eq!(browser.eval(PROMPT_TEXT).await?, "put pet dog␊put a 1␊get");
 
     start_program(&browser).await?;
     assert_eq!(browser.eval(PROMPT_TEXT).await?, "get");

@@ -2,7 +2,7 @@
 
 use super::compaction::Preview;
 use crate::state::{
-    lab::Lab,
+    lab::{GIVEN_ENDPOINT, Lab},
     lesson::session::{LessonSession, Phase},
     stage::{Stage, mode::Narrator},
     ui::{Room, level::Level, options::Options as UiOptions},
@@ -131,6 +131,7 @@ pub fn options<'a>(
     let (world, composer) = (lab.timeline().world(), &lab.composer);
     let prompt = room.prompt.filter(|(x, _)| *x <= 0).map(|(x, y)| Point { x, y });
     let (is_guided, is_slide) = (is_guided(stage, figure), is_slide(stage));
+    let is_opening = ui.level == Level::Cluster && lab.is_at_opening();
     let last_action = recent_acts(lab.timeline()).next().map(|act| act.moment);
 
     // a class shouldn't see the handles until the teacher points there
@@ -144,6 +145,7 @@ pub fn options<'a>(
             hides_fate: is_guided,
             hides_routine: is_guided,
             names_roles: is_guided,
+            names_leader: is_opening,
             ..section(stage, figure.view)
         },
         choice: choice(stage),
@@ -152,7 +154,7 @@ pub fn options<'a>(
         opened: opened(stage),
         followed: mode.followed(),
         prompt,
-        endpoint: stage.prompt().endpoint(),
+        endpoint: stage.prompt().endpoint().or(is_opening.then_some(GIVEN_ENDPOINT)),
         pending: composer.verb.zip(composer.revision(world)),
         compaction: Preview::new(world, composer).filter(|it| !it.is_too_old()).map(|it| it.at),
         handles: visibility.map(|visibility| HandleOptions {

@@ -1,8 +1,9 @@
 //! The first screen: a real run with a leader and a cat that is given.
 
 use crate::support::tab::{Tab, Window};
+use engine::lab::script::TERMINAL;
 use model::state::{
-    lab::{HOME_SEED, newest},
+    lab::{GIVEN_ENDPOINT, HOME_SEED, newest},
     msg::{GestureMsg, Msg},
 };
 
@@ -20,6 +21,17 @@ fn the_page_opens_with_a_leader_and_a_cat_in_every_store() {
         assert!(world.leader().is_some() && stage.lab.is_at_opening() && stage.is_playing());
         assert_eq!(stage.prompt().composed(), "put pet dog");
         assert_eq!(tab.terminal(), [""; 0]);
+    }
+}
+
+#[test]
+fn your_first_request_takes_the_wire_that_is_drawn() {
+    for (wait_ms, line) in [(0.0, "put pet dog"), (20_000.0, "get pet")] {
+        let mut tab = Tab::open("");
+        tab.wait(wait_ms);
+        tab.script(line);
+        let you = tab.state.stage.lab.timeline().world().client(TERMINAL).unwrap();
+        assert_eq!(you.last_member(), Some(GIVEN_ENDPOINT), "{line}");
     }
 }
 
@@ -43,7 +55,7 @@ fn the_cat_is_not_the_visitors_work() {
 
     let mut tab = Tab::open("");
     tab.script("put pet dog; cluster 3");
-    assert_eq!(tab.earlier().len(), 1);
+    assert_eq!(tab.earlier(), [1]);
 }
 
 #[test]

@@ -46,7 +46,7 @@ const LATE_WATCHER: [&str; 7] = [
 
 /// Opens a cluster of three in which n1 leads, with the clock running.
 fn start() -> Tab {
-    let mut tab = Tab::open("");
+    let mut tab = Tab::empty();
     tab.script("cluster 3 --seed=7 --version=3.7; run until leader; run 6s");
     tab.send(Msg::Play);
     tab
@@ -95,7 +95,7 @@ fn assert_ends_with(shown: &[String], end: &[&str]) {
 fn ten_commands_typed_a_second_apart_answer_in_order() {
     // before the first election, and after it
     for arrival_ms in [0.0, 15_000.0] {
-        let mut tab = Tab::open("");
+        let mut tab = Tab::empty();
         tab.wait(arrival_ms);
         for line in TEN_COMMANDS {
             tab.send(Msg::Draft(line.into()));
@@ -117,7 +117,7 @@ fn ten_commands_typed_a_second_apart_answer_in_order() {
 #[test]
 fn a_demo_typed_at_any_pace_has_each_caption_with_its_command() {
     for pause_ms in [0.0, 1000.0, 3000.0, 5000.0, 7000.0, 9000.0] {
-        let mut tab = Tab::open("");
+        let mut tab = Tab::empty();
         tab.wait(15_000.0);
         for line in LATE_WATCHER {
             tab.type_line(line);

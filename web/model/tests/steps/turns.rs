@@ -291,7 +291,7 @@ fn in_a_challenge_a_put_during_a_handover_gets_its_reason() {
 
 #[test]
 fn the_first_sentences_of_a_visit_explain_their_words_and_agree_with_the_picture() {
-    let mut tab = Tab::open("");
+    let mut tab = Tab::empty();
     let mut said = String::new();
     for line in ["", "put pet cat", "put pet dog"] {
         tab.type_line(line);

@@ -172,6 +172,11 @@ impl Tab {
         Tab::load(Rc::new(window))
     }
 
+    /// Opens five members before their first election, without the first screen's cat.
+    pub fn empty() -> Tab {
+        Tab::open_in(Window { has_live_cluster: true, ..Window::default() }, "")
+    }
+
     /// Opens a cluster of three that has a leader, with the clock running.
     pub fn led() -> Tab {
         let mut tab = Tab::open("");

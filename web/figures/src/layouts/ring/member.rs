@@ -139,10 +139,25 @@ impl Drawing<'_> {
         }
     }
 
+    /// Says what the crown means, to a visitor who sees it for the first time.
+    fn name_leader(&self, scene: &mut Scene, space: &mut Room) {
+        let leader = self.seated_rows().find(|(row, _)| row.member.role == Role::Leader);
+        let Some((row, seat)) = leader.filter(|_| self.options.section.names_leader) else {
+            return;
+        };
+
+        let (theme, name) = (&self.theme, self.role(&row.member));
+        let size = Rect::from_size(theme.width(&name), theme.line_height);
+        if let Some(rect) = space.place(seat, size, Prefer::Below) {
+            let label = theme.label(ElementKind::Role.of(seat.member), &name, rect, Anchor::Middle);
+            scene.add(label.hue(Hue::Term(row.member.term)));
+        }
+    }
+
     /// Writes beside each bare circle what its member is doing, unless its tally says that.
     pub(super) fn captions(&self, scene: &mut Scene, space: &mut Room) {
         if self.has_cards {
-            return;
+            return self.name_leader(scene, space);
         }
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
         let mut is_timer_named = self.options.section.names_roles;

@@ -37,7 +37,9 @@ use engine::{
     text,
 };
 use figures::options::Selection;
-pub use start::{HOME_SEED, before_first_election, given_put, newest, own_acts};
+pub use start::{
+    GIVEN_ENDPOINT, HOME_SEED, before_first_election, given_put, has_given_put, newest, own_acts,
+};
 use std::sync::atomic::{AtomicU32, Ordering};
 use terminal::{
     Terminals,

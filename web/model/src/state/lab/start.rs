@@ -6,11 +6,12 @@
 
 use account::survey::recent_acts;
 use engine::{
-    base::{Release, Time},
+    base::{MachineId, Release, Time},
     etcd::server::Request,
     lab::{
         insight::{Fact, why::leader::no_leader},
         lesson::play,
+        script::Command,
     },
     sim::{
         MomentId, Scenario,
@@ -22,12 +23,15 @@ use engine::{
 pub const HOME_SEED: u64 = 23;
 /// By then, the members have written all their entries about themselves.
 const GIVEN_AT: Time = Time::from_ms(6000);
+const GIVEN_PUT: &str = "put pet cat --endpoints=n1";
+/// Its member. This seed sends the visitor's first request there too, so the wire stays.
+pub const GIVEN_ENDPOINT: MachineId = MachineId(1);
 
 /// Returns the run of the first screen, once every member has stored the cat.
 pub fn opening() -> Timeline {
     let mut timeline = Timeline::new(newest(5, HOME_SEED));
     timeline.advance(GIVEN_AT);
-    play::run(&mut timeline, "put pet cat --endpoints=n1");
+    play::run(&mut timeline, GIVEN_PUT);
     play::run(&mut timeline, "run 500ms");
     timeline
 }
@@ -37,6 +41,15 @@ pub fn given_put(timeline: &Timeline) -> Option<MomentId> {
     let act = timeline.acts().first().filter(|act| act.at == GIVEN_AT)?;
     let is_cat = matches!(act.action.request(), Some(Request::Put(put)) if *put.key == *b"pet" && *put.value == *b"cat");
     (is_cat && *timeline.scenario() == newest(5, HOME_SEED)).then_some(act.moment)
+}
+
+/// Returns true if a run's share text begins with that put.
+pub fn has_given_put(text: &str) -> bool {
+    let (cluster, put) =
+        (Command::Cluster(newest(5, HOME_SEED)), format!(" {} {GIVEN_PUT}", GIVEN_AT.us()));
+    let mut lines = text.lines().skip(1);
+    lines.next() == Some(&cluster.to_string())
+        && lines.next().is_some_and(|line| line.ends_with(&put))
 }
 
 /// Returns the visitor's last actions up to the playhead, the newest first.

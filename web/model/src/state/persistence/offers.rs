@@ -4,7 +4,7 @@ use super::Storage;
 use crate::state::{
     address::link,
     guide::Guide,
-    lab::stand_ins::StandIns,
+    lab::{has_given_put, stand_ins::StandIns},
     learn::library::Library,
     lesson::session::LessonSession,
     stage::Stage,
@@ -23,7 +23,8 @@ impl Storage {
         let entries = earlier.map(|kept| EarlierRun {
             id: kept.id,
             at: kept.at,
-            actions: kept.actions,
+            actions: kept.actions
+                - usize::from(kept.text().is_some_and(|text| has_given_put(text))),
             step: kept.origin.as_ref().map(|origin| step_label(library, origin)),
             demo: kept.demo.as_ref().map(|demo| DemoLabel {
                 title: demo.deck.title.clone(),

@@ -204,8 +204,10 @@ impl<'a> PageMode<'a> {
         let handles = handle_visibility(stage);
         let section_start = match file {
             Some(session) if stage.is_figure() => session.answers.began,
-            // the opening's put isn't the visitor's, so the ring shows no answer to it
-            _ if stage.ui.level == Level::Cluster && stage.lab.is_at_opening() => {
+            // the opening's put isn't the visitor's, so the picture has no answer to it
+            _ if matches!(stage.ui.level, Level::Cluster | Level::Rows)
+                && stage.lab.is_at_opening() =>
+            {
                 Some(stage.lab.timeline().cursor())
             }
             _ => None,

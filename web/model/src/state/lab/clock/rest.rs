@@ -74,7 +74,8 @@ impl Clock {
 
     /// Returns true if the caption has had its reading time.
     pub fn is_read(&self, now_ms: f64) -> bool {
-        !self.has_beats() && self.rest_end_ms.is_some_and(|end_ms| end_ms <= now_ms)
+        let is_waiting = self.viewing.reading.is_some() && !self.has_beats();
+        is_waiting && self.rest_end_ms.is_some_and(|end_ms| end_ms <= now_ms)
     }
 
     fn wait_for_reader(&mut self, now_ms: f64) -> Option<f64> {

@@ -87,8 +87,8 @@ pub struct Section<'a> {
     pub hides_routine: bool,
     /// The text may speak of any member's role or term, so the ring writes them.
     pub names_roles: bool,
-    /// The crown has its name, even beside a card.
-    pub names_leader: bool,
+    /// The ring names its crown and your figure, for a visitor who sees them for the first time.
+    pub names_signs: bool,
     /// An answer stays when a lease runs out afterwards.
     pub keeps_answer: bool,
     /// An answer goes if the figure lights other entries.

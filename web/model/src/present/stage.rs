@@ -145,7 +145,7 @@ pub fn options<'a>(
             hides_fate: is_guided,
             hides_routine: is_guided,
             names_roles: is_guided,
-            names_leader: is_opening,
+            names_signs: is_opening,
             ..section(stage, figure.view)
         },
         choice: choice(stage),

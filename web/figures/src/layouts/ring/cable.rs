@@ -69,6 +69,10 @@ impl Drawing<'_> {
         let Some(mut frame) = self.layout.you else { return };
         let name = self.layout.dock.is_none().then(|| frame.take_bottom(self.theme.line_height));
         let figure = Rect::square(frame.center(), frame.width().min(frame.height()));
+        // a phone has no room below the figure, so only a first visit gets its name, beside it
+        let beside =
+            Rect { left: figure.right, right: figure.right + figure.width() * 3 / 2, ..figure };
+        let name = name.or(self.options.section.names_signs.then_some(beside));
         ClientFigure::YOU.draw(&self.painter, scene, figure, name);
     }
 

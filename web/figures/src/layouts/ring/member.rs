@@ -8,7 +8,7 @@ use super::{
 use crate::{
     options::Selection,
     read::Row,
-    scene::{Anchor, Element, ElementKind, Hue, Rect, Ring, Scene, Style, Text, Tone},
+    scene::{Anchor, Element, ElementKind, Hue, Point, Rect, Ring, Scene, Style, Text, Tone},
     widgets::{
         Member,
         member::{Timer, label, state_word},
@@ -139,25 +139,26 @@ impl Drawing<'_> {
         }
     }
 
-    /// Says what the crown means, to a visitor who sees it for the first time.
-    fn name_leader(&self, scene: &mut Scene, space: &mut Room) {
+    /// Says what the crown means.
+    fn name_leader(&self, scene: &mut Scene) {
         let leader = self.seated_rows().find(|(row, _)| row.member.role == Role::Leader);
-        let Some((row, seat)) = leader.filter(|_| self.options.section.names_leader) else {
+        let Some((row, seat)) = leader.filter(|_| self.options.section.names_signs) else {
             return;
         };
 
         let (theme, name) = (&self.theme, self.role(&row.member));
-        let size = Rect::from_size(theme.width(&name), theme.line_height);
-        if let Some(rect) = space.place(seat, size, Prefer::Below) {
-            let label = theme.label(ElementKind::Role.of(seat.member), &name, rect, Anchor::Middle);
-            scene.add(label.hue(Hue::Term(row.member.term)));
-        }
+        // it begins below the circle, because under the card it would seem to name the store
+        let top = self.layout.extent(seat).bottom;
+        let rect = Rect::from_size(theme.width(&name), theme.line_height)
+            .translate(Point { x: seat.center.x, y: top });
+        let label = theme.label(ElementKind::Role.of(seat.member), &name, rect, Anchor::Start);
+        scene.add(label.hue(Hue::Term(row.member.term)));
     }
 
     /// Writes beside each bare circle what its member is doing, unless its tally says that.
     pub(super) fn captions(&self, scene: &mut Scene, space: &mut Room) {
         if self.has_cards {
-            return self.name_leader(scene, space);
+            return self.name_leader(scene);
         }
         let theme = if self.measures.is_wide { self.theme.heading() } else { self.theme };
         let mut is_timer_named = self.options.section.names_roles;

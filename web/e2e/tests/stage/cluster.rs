@@ -1,8 +1,12 @@
 //! The cluster on the page, driven by typed commands and by buttons.
 
-use e2e::changed::with_memory;
-use e2e::lab::{READY, lead, led, open_link};
-use e2e::{Browser, Site, browser::Answer, story::type_line};
+use e2e::{
+    Browser, Site,
+    browser::Answer,
+    changed::with_memory,
+    lab::{READY, lead, led, open_link},
+    story::type_line,
+};
 use serde_json::Value;
 
 const LEADER: &str = "window.lab.state().members.some(m => m.role === 'leader')";
@@ -31,6 +35,7 @@ async fn ok(browser: &Browser, command: &str) -> Answer<String> {
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_leader_is_elected_without_any_input() -> Answer {
     let (site, browser) = page().await?;
+    ok(&browser, "cluster 5").await?;
     browser.until(LEADER).await?;
     browser.assert_quiet().await?;
     browser.assert_only_asks(&site.url).await?;

@@ -180,6 +180,7 @@ async fn has_run(browser: &Browser, command: &str) -> Answer {
 /// Does the basic experiment, and opens its link in another browser.
 async fn free_play(hand: Hand, viewport: Viewport) -> Answer {
     let (_site, browser) = arrive(viewport, "").await?;
+    run(&browser, "cluster 5 --seed=23 --version=3.7; run until leader").await?;
     let mut visitor = Visitor { browser, hand, gestures: 0 };
     visitor.write_two_keys_and_recreate_one().await?;
     visitor.write_and_read_on_both_sides().await?;

@@ -9,7 +9,7 @@ use e2e::{
     sight::{DRAWN, LEAST},
     story::choose,
     visitor::{arrive, arrive_in_real_time},
-    words::{EN, fixed_part},
+    words::EN,
 };
 use figures::read::narration::Remark;
 use model::{present::headline::change::ChangeKind, state::story::stories::StoryId};
@@ -58,10 +58,10 @@ async fn one_screen_shows_both_sides_and_a_read_that_lacks_its_majority() -> Ans
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn the_header_leads_to_each_view() -> Answer {
     let (_site, browser) = arrive(Viewport::DESKTOP, "").await?;
-    browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
+    browser.sees(".say h1", EN.headline.welcome).await?;
     browser.point_and_click(".prompt .run", "").await?;
     browser.point_and_click(".views button", EN.rows.name).await?;
-    browser.sees("[data-thing^='n5/Change']", "cat").await?;
+    browser.sees("[data-thing^='n5/Change']", "dog").await?;
     assert_eq!(browser.eval("location.hash").await?, "#view=rows");
     browser.assert_no_freeze().await?;
     // a member leads back to where you came from

@@ -59,6 +59,17 @@ async fn the_first_screen_is_calm() -> Answer {
 
 #[tokio::test]
 #[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn after_your_first_write_the_page_suggests_crashing_the_leader() -> Answer {
+    let (_site, browser) = opened(Viewport::LAPTOP).await?;
+    browser.sees(".say .more", EN.headline.why_etcd).await?;
+    browser.point_and_click(".prompt .run", "").await?;
+    browser.sees(".say h1", EN.outcome.written).await?;
+    browser.point_and_click(".try", "Crash").await?;
+    browser.until("!window.lab.state().members[2].alive").await
+}
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
 async fn a_phone_shows_headline_cluster_and_prompt_at_once() -> Answer {
     let (_site, browser) = opened(Viewport::PHONE).await?;
     let seen = "[...document.querySelectorAll('.say h1, .say .more, .stage .member, .prompt')]

@@ -1,12 +1,8 @@
 //! A newcomer's first minutes, with a running clock. No step is skipped, and nothing but the pointer and the keys changes the page.
 
 use e2e::{
-    Browser, Viewport,
-    browser::Answer,
-    sight::PROJECTOR,
-    story::type_line,
-    visitor::arrive,
-    words::{EN, fixed_part},
+    Browser, Viewport, browser::Answer, sight::PROJECTOR, story::type_line, visitor::arrive,
+    words::EN,
 };
 
 const ANSWER: &str = ".terminal .line.output";
@@ -24,7 +20,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
         let run_button = browser.middle_of(".prompt .run", "").await?;
-        browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
+        browser.sees(".say h1", EN.headline.welcome).await?;
         browser.point_and_click(".prompt .run", "").await?;
         browser.sees(ANSWER, "OK").await?;
         browser.point_and_click(".see-inside", "").await?;
@@ -35,13 +31,13 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         assert_eq!(browser.middle_of(".prompt .run", "").await?, run_button, "{viewport:?}");
 
         browser.point_and_click(".prompt .run", "").await?;
-        browser.sees(ANSWER, "cat").await?;
+        browser.sees(ANSWER, "dog").await?;
         browser.point_and_click(".see-inside", "").await?;
         browser.sees(".story", "").await?;
         browser.reload().await?;
         browser.sees(".at-member:has(.story) .prompt input[placeholder='get pet']", "").await?;
         browser.driver.back().await?;
-        browser.sees(&format!(".at-cluster {ANSWER}"), "cat").await?;
+        browser.sees(&format!(".at-cluster {ANSWER}"), "dog").await?;
         assert_time_passes(&browser).await?;
         browser.driver.forward().await?;
         browser.sees(".story", "").await?;
@@ -50,7 +46,7 @@ async fn a_first_visit_goes_inside_and_back_and_survives_the_browsers_buttons() 
         assert_time_passes(&browser).await?;
         let actions =
             "window.lab.text().match(/^@.*/gm).map(it => it.split(' ').slice(2).join(' ')).join()";
-        assert_eq!(browser.eval(actions).await?, "put pet cat,get pet");
+        assert_eq!(browser.eval(actions).await?, "put pet cat --endpoints=n1,put pet dog,get pet");
         assert_eq!(browser.eval("document.querySelector('.notices').innerText").await?, "");
         browser.assert_quiet().await?;
     }
@@ -151,7 +147,7 @@ async fn at_double_zoom_no_explanation_is_hidden() -> Answer {
 async fn an_answer_shows_although_you_did_something_else_while_it_was_owed() -> Answer {
     for viewport in [Viewport::LAPTOP, Viewport::PHONE] {
         let (_site, browser) = arrive(viewport, "").await?;
-        browser.sees(".say h1", fixed_part(EN.headline.first_leader)).await?;
+        browser.sees(".say h1", EN.headline.welcome).await?;
         for line in ["isolate n1", "get pet --endpoints=n1", "crash n2", "run 6s"] {
             type_line(&browser, line).await?;
         }

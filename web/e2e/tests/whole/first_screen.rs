@@ -215,7 +215,7 @@ async fn lines_that_you_enter_in_the_saved_screen_run_when_the_program_starts() 
 
     start_program(&browser).await?;
     assert_eq!(browser.eval(PROMPT_TEXT).await?, "get");
-    browser.until("window.lab.state().members.every(it => it.revision === 3)").await?;
+    browser.until("window.lab.state().members.every(it => it.revision === 4)").await?;
     browser.type_text(" a").await?;
     browser.press("Enter").await?;
     browser.sees(".lines .output", "a\n1").await?;

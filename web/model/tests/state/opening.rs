@@ -2,9 +2,13 @@
 
 use crate::support::tab::{Tab, Window};
 use engine::lab::script::TERMINAL;
-use model::state::{
-    lab::{GIVEN_ENDPOINT, HOME_SEED, newest},
-    msg::{GestureMsg, Msg},
+use model::{
+    present::deck,
+    state::{
+        lab::{GIVEN_ENDPOINT, HOME_SEED, newest},
+        msg::{GestureMsg, Msg},
+    },
+    text::Words,
 };
 
 fn pet(tab: &mut Tab) -> String {
@@ -56,6 +60,15 @@ fn the_cat_is_not_the_visitors_work() {
     let mut tab = Tab::open("");
     tab.script("put pet dog; cluster 3");
     assert_eq!(tab.earlier(), [1]);
+}
+
+#[test]
+fn a_demo_begins_with_your_own_first_action() {
+    let mut tab = Tab::open("");
+    tab.script("get pet");
+    let deck = deck::of_run(&mut tab.state.stage, "Demo", |it| Words::EN.caption(it)).unwrap();
+    assert_eq!(deck.shown().count(), 1);
+    assert!(deck.actions().any(|line| line.contains("put pet cat")));
 }
 
 #[test]

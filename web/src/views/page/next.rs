@@ -21,7 +21,7 @@ use model::{
     },
     stable_sort::Order,
     state::{
-        lab::experiment::Shortcut,
+        lab::{experiment::Shortcut, given_put},
         msg::{GestureMsg, LessonMsg, Msg},
         ui::level::Level,
     },
@@ -51,9 +51,10 @@ pub(super) fn suggestions(view: &View, on: &Callback<Msg>) -> Html {
 
     let mut links: Vec<Html> = shortcut.into_iter().chain(request).collect();
     links.truncate(if repairs.is_empty() { LINES } else { LINES - 1 });
-    // the first fault to try is a crash of the leader, because the visitor hasn't seen an election
-    let mut acts = recent_acts(view.state.stage.lab.timeline());
-    if acts.any(|act| matches!(act.action, Action::Crash { .. })) {
+    // the opening's election is in its past, so the first fault to try is a crash of the leader
+    let timeline = view.state.stage.lab.timeline();
+    let has_crashed = recent_acts(timeline).any(|act| matches!(act.action, Action::Crash { .. }));
+    if given_put(timeline).is_none() || has_crashed {
         faults.reverse();
     }
     let mut others =

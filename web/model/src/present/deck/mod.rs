@@ -11,7 +11,7 @@ use crate::state::{
         Addition, DeckMsg,
         deck::{Deck, Position, Slide},
     },
-    lab::{Lab, stand_ins::StandIns},
+    lab::{Lab, given_put, stand_ins::StandIns},
     lesson::clip::MARGIN,
     msg::{LessonMsg, Msg},
     stage::Stage,
@@ -183,7 +183,7 @@ fn slides_of(
         let first = steps[..=at].iter().rposition(|it| begins_slide(it)).unwrap_or(at);
         let interrupts =
             matches!(steps[first].kind, StepKind::Request(_)) && is_at_election(&steps[at..]);
-        // the cluster's own start only leads up to the first action
+        // the cluster's start, with the opening's put, only leads up to the first action
         let is_folded = at + 1 < steps.len()
             && (is_start(step, lab) || !interrupts && !is_outcome(&steps[at..]));
 
@@ -269,7 +269,8 @@ fn told_steps(lab: &Lab) -> Result<Vec<&Step>, Noticed> {
 }
 
 fn is_start(step: &Step, lab: &Lab) -> bool {
-    lab.steps().of_action(step.moment)[0].moment == 0
+    let action = lab.steps().of_action(step.moment)[0].moment;
+    action == 0 || Some(action) == given_put(lab.timeline())
 }
 
 /// Time alone makes a lease expire, so that doesn't belong to the action before it.

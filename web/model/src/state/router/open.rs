@@ -49,7 +49,7 @@ impl Router<'_> {
         let mut place =
             Place::parse(if fragment == last.fragment { &last.place } else { &fragment })
                 .unwrap_or_default();
-        // a run that isn't stored has taken its stories with it
+        // the story refers to a run that wasn't saved, so drop it
         let has_run = last.run.is_some() || last.story_detour.is_some();
         place.story.take_if(|_| !has_run && place.activity == Activity::FreePlay);
         self.bar.read(fragment, self.stage.ui.is_embedded);

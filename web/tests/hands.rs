@@ -227,11 +227,8 @@ fn random_gestures_give_valid_commands_and_whole_pictures() {
                 Some(gesture) => tab.hand(GestureMsg::Picture(gesture)),
                 None => tab.type_line(&random_line(&mut rng, members)),
             }
-            assert!(
-                script::parse(&tab.state.stage.prompt().composed()).is_ok(),
-                "{}",
-                tab.state.stage.prompt().composed()
-            );
+            let composed = tab.state.stage.prompt().composed();
+            assert!(script::parse(&composed).is_ok(), "{composed}");
             verbs.extend(tab.last_action().split(' ').next().map(String::from));
             if rng.chance(200)
                 && let Some(action) = tab.menu(1 + rng.below(members)).first()

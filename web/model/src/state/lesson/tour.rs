@@ -65,8 +65,8 @@ impl LessonSession {
     }
 
     /// Plays the rest of the tour.
-    pub(crate) fn play_tour(&self, start: PlayStart, lab: &mut Lab) {
-        if let Some((cursor, range)) = self.story_cursor.as_ref().zip(self.tour_range()) {
+    pub(crate) fn play_tour(&mut self, start: PlayStart, lab: &mut Lab) {
+        if let Some((range, cursor)) = self.tour_range().zip(self.story_cursor.as_mut()) {
             cursor.play(*range.end(), start, |_| STEP_MS, lab);
         }
     }

@@ -62,11 +62,7 @@ impl Reader<'_> {
             LessonMsg::Posted(step) => self.open_posted_step(step),
             LessonMsg::Cause if self.stage.is_between_scenes() => self.play_next_scene(),
             LessonMsg::Cause => self.stage.player().cause_trouble(),
-            LessonMsg::Skip => {
-                if let Some(clip) = self.stage.guide.clip() {
-                    clip.skip(&mut self.stage.lab);
-                }
-            }
+            LessonMsg::Skip => self.stage.player().skip_clip(),
             LessonMsg::Replay => self.stage.player().replay_task(),
             LessonMsg::Knob(position) => self.turn_knob(Some(position)),
             LessonMsg::Back | LessonMsg::On
@@ -129,7 +125,7 @@ impl Reader<'_> {
             if let Guide::Lesson { session, .. } = &mut self.stage.guide {
                 session.walk_to_end(&mut self.stage.lab);
             }
-            self.update_lesson(LessonMsg::Skip);
+            self.stage.player().skip_clip();
         }
     }
 

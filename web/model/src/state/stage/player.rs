@@ -72,7 +72,7 @@ impl Player<'_> {
 
     /// Lets the open story play by itself.
     pub(crate) fn play_story(&mut self, start: PlayStart) {
-        if let Some(session) = self.stage.guide.story_session() {
+        if let Guide::Story(session) = &mut self.stage.guide {
             let rest_ms = |step: Option<&story::Step>| step.map_or(0.0, story_step_ms);
             session.cursor.play(usize::MAX, start, rest_ms, &mut self.stage.lab);
         }
@@ -117,7 +117,7 @@ impl Player<'_> {
     }
 
     pub(crate) fn play_figure(&mut self) {
-        let Some(session) = self.stage.guide.session() else { return };
+        let Guide::Lesson { session, .. } = &mut self.stage.guide else { return };
         if session.plays_tour() {
             session.play_tour(PlayStart::Now, &mut self.stage.lab);
         } else if let Some(excerpt) = session.excerpt(&self.stage.lab) {
@@ -141,10 +141,16 @@ impl Player<'_> {
         self.stage.lab.clock.playback.resumes = true;
     }
 
-    pub(crate) fn skip_excerpt(&mut self) {
+    /// Goes to the end of the open step's own commands.
+    pub(crate) fn skip_clip(&mut self) {
         if let Some(clip) = self.stage.guide.clip() {
             clip.skip(&mut self.stage.lab);
         }
+    }
+
+    /// Goes to the end of whatever the open figure is playing.
+    pub(crate) fn skip_excerpt(&mut self) {
+        self.skip_clip();
         match self.stage.lab.clock.excerpt_end() {
             Some(end) => self.stage.lab.seek(end),
             None => self.stage.lab.pause(),

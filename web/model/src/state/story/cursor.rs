@@ -94,12 +94,15 @@ impl StoryCursor {
     /// Lets the clock go on until `end` steps have happened. `rest_ms` says how long a step stays,
     /// or the picture before the first one.
     pub fn play(
-        &self,
+        &mut self,
         end: usize,
         start: PlayStart,
         rest_ms: impl Fn(Option<&Step>) -> f64,
         lab: &mut Lab,
     ) {
+        // a replay has just moved the playhead back
+        self.keep_up(lab);
+
         let steps = &self.story.steps;
         lab.play_beats((self.done..end.min(steps.len())).map(|at| {
             let is_due = at == self.done && start == PlayStart::Now;

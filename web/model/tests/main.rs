@@ -14,6 +14,7 @@ mod kept_addresses;
 mod lab;
 mod links;
 mod lookalikes;
+mod opening;
 mod promises;
 mod requests;
 mod rules;

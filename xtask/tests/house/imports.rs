@@ -277,6 +277,9 @@ impl<'a> Visit<'a> for Paths {
         self.tree(&[], &item.tree);
     }
 
+    // `pub(super)` imports nothing
+    fn visit_visibility(&mut self, _: &'a syn::Visibility) {}
+
     fn visit_path(&mut self, path: &'a syn::Path) {
         let segments: Vec<String> = path.segments.iter().map(|s| s.ident.to_string()).collect();
         self.add(&segments);

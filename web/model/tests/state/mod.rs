@@ -14,7 +14,6 @@ mod lessons;
 mod looking_back;
 mod menus;
 mod narrated;
-mod opening;
 mod plug;
 mod programs;
 mod prompt;

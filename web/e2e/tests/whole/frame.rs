@@ -204,3 +204,25 @@ async fn a_phone_gives_half_its_height_to_the_picture() -> Answer {
     }
     Ok(())
 }
+
+#[tokio::test]
+#[ignore = "needs dist/ and a browser: cargo xtask test"]
+async fn a_phone_shows_the_whole_answer_and_the_time_controls_in_every_view() -> Answer {
+    let (_site, browser) = led(5, 7).await?;
+    browser.viewport(Viewport { width: 390, height: 664, mobile: true }).await?;
+    run(&browser, "put pet cat; run 300ms").await?;
+    let is_whole = "(lines => [...lines.querySelectorAll('.output')].some(answer => {
+            const [all, own] = [lines, answer].map(it => it.getBoundingClientRect());
+            return answer.innerText.includes('cat') && own.top >= all.top - 1 && own.bottom <= all.bottom + 1;
+        }))(document.querySelector('.client-card .lines'))
+        && document.querySelector('.transport').getBoundingClientRect().bottom <= innerHeight + 1";
+    for place in
+        ["view=ring", "view=rows", "view=lanes", "view=programs", "inside=n2", "inside=n2.wal"]
+    {
+        browser.eval(&format!("location.hash = '{place}'")).await?;
+        type_line(&browser, "get pet --endpoints=n2").await?;
+        run(&browser, "run 300ms").await?;
+        browser.until(is_whole).await?;
+    }
+    Ok(())
+}

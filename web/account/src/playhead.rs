@@ -12,10 +12,34 @@ pub struct Playhead<'a> {
 }
 
 impl<'a> Playhead<'a> {
-    /// Returns the step that is being told.
+    /// Returns the step that is being played.
     pub fn told_step(self) -> Option<&'a Step> {
         let step = self.nearby.current();
         (self.told == Some(step.moment)).then_some(step)
+    }
+
+    /// Returns the steps whose sentence is due, the newest first. Words go by these, so that they
+    /// never say more than the picture has shown.
+    pub fn said_steps(self) -> impl Iterator<Item = &'a Step> {
+        let nearby = self.nearby;
+        let is_silent =
+            move |step| nearby.election(step).is_some_and(|it| it.is_vain_question(step));
+        nearby.earlier().skip(usize::from(self.awaits_proof())).filter(move |it| !is_silent(it))
+    }
+
+    pub fn said_step(self) -> &'a Step {
+        self.said_steps().next().unwrap_or_else(|| self.nearby.current())
+    }
+
+    /// Returns true until the turn that proves the current step is over. A change takes a while to
+    /// fade in, so a sentence that came with it would be ahead.
+    fn awaits_proof(self) -> bool {
+        if self.motion != Motion::Hold {
+            return false;
+        }
+        let (step, now) = (self.nearby.current(), self.nearby.timeline.now());
+        let hold = self.nearby.hold().filter(|hold| hold.told == step);
+        hold.is_some_and(|hold| Some(hold.turn(now)) <= step.kind.proof())
     }
 }
 

@@ -34,7 +34,13 @@ impl Run {
 
     pub fn draw(&self, figure: &Figure, size: (i32, i32), options: &Options) -> Picture {
         let Run { timeline, steps } = self;
-        let nearby = NearbySteps { timeline, steps, zoom: Zoom::Cluster, is_streaming: false };
+        let nearby = NearbySteps {
+            timeline,
+            steps,
+            zoom: Zoom::Cluster,
+            is_streaming: false,
+            sums_up_elections: false,
+        };
         let playhead = Some(Playhead { nearby, told: None, motion: Motion::Usual });
         let account = Account { timeline, frame: &frame(timeline), playhead };
         figures::draw(account, figure, size, options, &mut Disks::default())

@@ -60,7 +60,7 @@ struct PageWords {
 
 impl PageWords {
     fn of(view: &View) -> PageWords {
-        let step = view.state.stage.lab.nearby_steps().current();
+        let step = view.state.stage.lab.playhead().said_step();
         PageWords {
             level: view.ui.level,
             step: (step.moment, step.at),

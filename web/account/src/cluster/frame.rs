@@ -169,6 +169,9 @@ pub struct MemberView {
     pub crash: Option<String>,
     /// The election timer: ticks passed, and the number of ticks at which it runs out. None for a leader.
     pub timer: Option<(u64, u64)>,
+    /// A follower ignores candidates for one election timeout after it has heard its leader. This
+    /// is what's left of that time, and all of it.
+    pub vote_lease: Option<(Time, Time)>,
     /// The revision of the member's store, while it's running.
     pub revision: Option<i64>,
 }

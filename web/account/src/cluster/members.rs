@@ -7,7 +7,8 @@ use crate::{
     survey::{best_informed, cluster_of, has_story, is_removed},
 };
 use engine::{
-    base::{MachineId, NodeId},
+    base::{MachineId, NONE, NodeId, Time},
+    etcd::raft::Raft,
     lab::{insight::path::begun_at, script::TERMINAL},
     sim::{
         Machine, MomentId, RequestId, World,
@@ -95,8 +96,18 @@ fn member(world: &World, machine: &Machine) -> MemberView {
         last: raft.raft_log.last_index(),
         crash: None,
         timer: (role != Role::Leader).then(|| (u64::from(raft.election_elapsed), timeout)),
+        vote_lease: vote_lease(world, raft),
         revision: Some(server.store().revision()),
     }
+}
+
+/// Follows the check in raft's `Step`, which counts in ticks.
+fn vote_lease(world: &World, raft: &Raft) -> Option<(Time, Time)> {
+    let config = &raft.config;
+    let applies = config.check_quorum && config.rules.vote_lease && raft.lead != NONE;
+    let left = config.election_tick.saturating_sub(raft.election_elapsed);
+    let time = |ticks| Time(world.scenario().timings.heartbeat.us() * u64::from(ticks));
+    (applies && raft.lead != raft.id && left > 0).then(|| (time(left), time(config.election_tick)))
 }
 
 #[cfg(test)]

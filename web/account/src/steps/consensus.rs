@@ -32,8 +32,9 @@ pub(super) struct ConsensusReader {
     members: SmallMap<MachineId, MemberNotes>,
     /// The members that know no other voter.
     only_voters: SmallSet<MachineId>,
-    /// The term of the last election that was won.
+    /// The term of the last election that was won, and its winner.
     term: Term,
+    winner: MachineId,
     committed: Index,
     /// The last entry that has changed the members.
     reconfigured: Index,
@@ -106,6 +107,12 @@ impl ConsensusReader {
 
     pub fn is_leader(&self, member: MachineId) -> bool {
         self.members.get(&member).is_some_and(|it| it.is_leader)
+    }
+
+    /// Returns true for a follower that hears the newest leader, so it soon learns of a commit.
+    pub fn is_in_touch(&self, member: MachineId) -> bool {
+        let notes = self.members.get(&member).filter(|it| !it.is_away);
+        notes.and_then(|it| it.heard).is_some_and(|(_, leader)| leader == self.winner)
     }
 
     fn notes(&mut self, member: MachineId) -> &mut MemberNotes {
@@ -263,7 +270,7 @@ impl ConsensusReader {
             Role::BecameLeader { term, .. } => {
                 notes.stop_following();
                 notes.is_leader = true;
-                self.term = term;
+                (self.term, self.winner) = (term, member);
                 // those that hear the new leader at once weren't away from it, but a restart ends there
                 for notes in self.members.values_mut() {
                     notes.is_away &= notes.has_restarted;

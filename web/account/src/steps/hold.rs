@@ -25,6 +25,8 @@ const REACH: Time = Time::from_ms(150);
 pub struct Hold<'a> {
     /// The first of those steps.
     pub step: &'a Step,
+    /// The one that has a sentence, or else the first.
+    pub told: &'a Step,
     pub members: Vec<MachineId>,
     /// The time of the last one. The turns take a microsecond each from there on.
     pub gathered: Time,
@@ -51,11 +53,11 @@ impl<'a> NearbySteps<'a> {
         let now = self.timeline.now();
         let steps = self.of_action().iter().chain(self.foreseen());
         let mut holds: Vec<Hold> = Vec::new();
-        // a hold can't go on under another headline
         let (mut is_open, mut taken) = (false, None);
         for step in steps.filter(|it| (now.since(REACH)..now + REACH).contains(&it.at)) {
-            let is_told = self.steps.tells(step, self.zoom);
-            is_open &= !is_told;
+            let is_told = self.tells(step);
+            // a hold can't go on under the headline of something else
+            is_open &= !is_told || holds.last().is_some_and(|hold| hold.takes(step));
             if step.turns.is_empty() || !is_told && (!is_repeat(step) || taken == Some(step.moment))
             {
                 continue;
@@ -64,8 +66,14 @@ impl<'a> NearbySteps<'a> {
                 Some(hold) if is_open && hold.takes(step) => {
                     hold.members.push(step.member);
                     hold.gathered = step.at;
+                    if is_told {
+                        hold.told = step;
+                    }
                 }
-                _ => holds.push(Hold { step, members: vec![step.member], gathered: step.at }),
+                _ => {
+                    let members = vec![step.member];
+                    holds.push(Hold { step, told: step, members, gathered: step.at });
+                }
             }
             (is_open, taken) = (true, Some(step.moment));
         }
@@ -82,7 +90,7 @@ impl<'a> NearbySteps<'a> {
         }
         let hold = self.holds().into_iter().rfind(|it| self.has_begun(it.step))?;
         // another step at the very same time cuts it short
-        (hold.span().contains(&now) && self.current().moment <= hold.step.moment).then_some(hold)
+        (hold.span().contains(&now) && self.current().moment <= hold.told.moment).then_some(hold)
     }
 
     /// Returns the step whose turns the playhead is in, and that turn.

@@ -10,6 +10,7 @@ use crate::Part;
 use engine::{
     base::{ClientId, Index, MachineId, Term},
     etcd::lease::LeaseId,
+    lab::script::TERMINAL,
     sim::check::Property,
 };
 
@@ -325,6 +326,37 @@ impl StepKind {
             Reapplied { .. } => &[Turn::Log, Turn::Load],
             _ => &[],
         }
+    }
+
+    /// Returns the turn in which the picture shows what the sentence says.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other step is seen from its start")]
+    pub fn proof(&self) -> Option<Turn> {
+        use StepKind::*;
+
+        match self {
+            Candidate { has_pre_votes: true, .. } => Some(Turn::Tally),
+            CaughtUp { by_snapshot: true, .. }
+            | Applied { .. }
+            | Compacted { .. }
+            | LeaseRevoked { .. } => Some(Turn::Store),
+            Elected { .. }
+            | Committed { .. }
+            | Dropped { .. }
+            | CaughtUp { .. }
+            | Reapplied { .. } => Some(Turn::Log),
+            _ => None,
+        }
+    }
+
+    /// Returns true if your request or your watch goes to its member.
+    pub fn is_your_ask(&self) -> bool {
+        use StepKind::*;
+        matches!(
+            self,
+            Sent { client: TERMINAL }
+                | Watching { client: TERMINAL, .. }
+                | Unsynced { client: TERMINAL, .. }
+        )
     }
 
     pub fn is_election(&self) -> bool {

@@ -34,6 +34,8 @@
 //!   travel before or after it, up to 12 ms off its true time, so that it doesn't stop midway.
 //! - In an election, the steps follow one candidate until it wins or loses, or until a rival gets
 //!   to the real vote. A rival's steps get no time of their own, so only the picture shows them.
+//!   While time runs at Auto speed, all tries that fail are one step (`election.rs`).
+//! - A step's sentence waits until the turn that proves it is over (`playhead.rs`).
 //! - `web/figures/src/read/outlook.rs` reads all steps of an action, so that its picture is laid
 //!   out only once.
 //!
@@ -41,10 +43,11 @@
 //!
 //! The speed and the layout also depend on steps that haven't happened yet. Those come from a copy
 //! of the world that runs ahead until it's at rest, for six seconds at most. The forecast is
-//! dropped at each action, and no headline depends on it. `state/lab/terminal/order.rs` uses such a
-//! copy to decide if your last request can finish before the next is sent.
+//! dropped at each action, and no headline says what it holds. `state/lab/terminal/order.rs` uses such
+//! a copy to decide if your last request can finish before the next is sent.
 
 mod consensus;
+mod election;
 mod hold;
 mod kind;
 pub mod leases;
@@ -55,6 +58,7 @@ mod request;
 pub mod rounds;
 mod watch;
 
+pub use election::Election;
 pub use hold::{Hold, shown_trip};
 pub use kind::{Discard, StepKind, Turn};
 pub use muted::Muted;
@@ -130,10 +134,14 @@ impl Zoom {
 impl Step {
     /// Returns true if it gets a sentence and time of its own.
     pub fn is_told(&self, zoom: Zoom) -> bool {
+        self.is_told_as(self.rank, zoom)
+    }
+
+    fn is_told_as(&self, rank: Rank, zoom: Zoom) -> bool {
         let is_visible = self.kind.is_visible_in(zoom.part())
             && (zoom != Zoom::Clients || !self.kind.is_among_members());
         let is_inside = matches!(zoom, Zoom::Member(it) | Zoom::Part(it, _) if it == self.member);
-        match self.rank {
+        match rank {
             Rank::Action => true,
             Rank::Main => is_visible,
             Rank::Inner => is_visible && is_inside,
@@ -164,8 +172,10 @@ pub struct Steps {
     /// Where in `recorded` each action is, and each election that was won.
     actions: Vec<usize>,
     elections: Vec<usize>,
-    /// The same for all steps that aren't joined. A load can put thousands of joined ones in between.
+    /// The same for all steps that may be told. A load can put thousands of joined ones in between.
     heads: Vec<usize>,
+    /// The same for each time that you've asked a member.
+    asks: Vec<usize>,
     pub muted: Muted,
     pub leases: leases::LeaseLog,
     pub rounds: rounds::RoundLog,
@@ -217,8 +227,11 @@ impl Steps {
                 self.actions.push(at);
             } else if let StepKind::Elected { .. } = step.kind {
                 self.elections.push(at);
+            } else if step.kind.is_your_ask() {
+                self.asks.push(at);
             }
-            if step.rank != Rank::Joined {
+            // an election that is summed up may tell a rival's try
+            if step.rank != Rank::Joined || step.contender().is_some() {
                 self.heads.push(at);
             }
             let is_beyond =
@@ -236,8 +249,13 @@ impl Steps {
             let is_delayed = timeline.moment(step.moment).is_some_and(|it| it.at < step.at);
             is_delayed && step.moment < moment && step.at >= time
         };
-        while let Some(at) = self.heads.pop_if(|at| is_overtaken(&self.recorded[*at])) {
-            self.recorded[at].rank = Rank::Joined;
+        for at in self.heads.iter().rev() {
+            let step = &mut self.recorded[*at];
+            if is_overtaken(step) {
+                step.rank = Rank::Joined;
+            } else if step.rank != Rank::Joined {
+                break;
+            }
         }
     }
 
@@ -274,20 +292,27 @@ impl Steps {
 
     /// Returns the steps that are told up to a moment, the newest first.
     pub fn told_up_to(&self, moment: MomentId, zoom: Zoom) -> impl Iterator<Item = &Step> {
-        let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
-        self.heads[..count]
-            .iter()
-            .rev()
-            .map(|at| &self.recorded[*at])
-            .filter(move |it| self.tells(it, zoom))
+        self.heads_up_to(moment).filter(move |it| self.tells(it, zoom))
     }
 
     pub fn told_after(&self, moment: MomentId, zoom: Zoom) -> impl Iterator<Item = &Step> {
+        self.heads_after(moment).filter(move |it| self.tells(it, zoom))
+    }
+
+    fn heads_up_to(&self, moment: MomentId) -> impl Iterator<Item = &Step> {
         let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
-        self.heads[count..]
-            .iter()
-            .map(|at| &self.recorded[*at])
-            .filter(move |it| self.tells(it, zoom))
+        self.heads[..count].iter().rev().map(|at| &self.recorded[*at])
+    }
+
+    fn heads_after(&self, moment: MomentId) -> impl Iterator<Item = &Step> {
+        let count = self.heads.partition_point(|at| self.recorded[*at].moment <= moment);
+        self.heads[count..].iter().map(|at| &self.recorded[*at])
+    }
+
+    /// Returns the members that you've asked before a moment, the last one first.
+    pub fn asked(&self, before: MomentId) -> impl Iterator<Item = MachineId> {
+        let count = self.asks.partition_point(|at| self.recorded[*at].moment < before);
+        self.asks[..count].iter().rev().map(|at| self.recorded[*at].member)
     }
 
     /// Returns the elections that were won before a moment.

@@ -2,7 +2,10 @@
 
 use super::{Rank, Step, StepKind, Steps, Zoom};
 use crate::survey::can_run_twice;
-use engine::{base::MachineId, sim::timeline::Timeline};
+use engine::{
+    base::MachineId,
+    sim::{MomentId, timeline::Timeline},
+};
 
 /// Of an action with more steps, only those around the playhead matter to a picture.
 const NEARBY_STEPS: usize = 100;
@@ -14,12 +17,20 @@ pub struct NearbySteps<'a> {
     pub zoom: Zoom,
     /// The next action comes by itself, from pasted lines or from a live cluster.
     pub is_streaming: bool,
+    /// All tries of an election that fail are one step.
+    pub sums_up_elections: bool,
 }
 
 impl<'a> NearbySteps<'a> {
     /// Returns the step that the playhead is in.
     pub fn current(self) -> &'a Step {
         self.earlier().next().unwrap_or(&self.steps.all()[0])
+    }
+
+    /// Returns true if a step gets time of its own.
+    pub fn tells(self, step: &Step) -> bool {
+        let rank = self.election(step).map_or(step.rank, |election| election.rank(step));
+        step.is_told_as(rank, self.zoom) && !self.steps.muted.has(step, self.zoom)
     }
 
     /// A recovery's steps are microseconds apart, so other moments may pass between them.
@@ -29,22 +40,25 @@ impl<'a> NearbySteps<'a> {
 
     /// Returns the told steps up to the playhead, the newest first.
     pub fn earlier(self) -> impl Iterator<Item = &'a Step> {
-        let told = self.steps.told_up_to(self.timeline.cursor(), self.zoom);
+        let told = self.steps.heads_up_to(self.timeline.cursor()).filter(move |it| self.tells(it));
         told.skip_while(move |step| !self.has_begun(step))
     }
 
     /// Returns the told steps that are recorded after the playhead.
     pub fn later(self) -> impl Iterator<Item = &'a Step> {
-        let told = self.steps.told_after(self.current().moment.saturating_sub(1), self.zoom);
-        told.skip_while(move |step| self.has_begun(step))
+        let heads = self.steps.heads_after(self.current().moment.saturating_sub(1));
+        heads.filter(move |it| self.tells(it)).skip_while(move |step| self.has_begun(step))
     }
 
     /// Returns the members whose tries to get elected belong to the current step: its own contender
-    /// and any rivals. One that has failed stays until the next step.
+    /// and any rivals. A verdict has none, because their tallies would be mixed up with its own.
     pub fn contenders(self) -> Vec<MachineId> {
         let current = self.current();
         if !current.kind.is_unrest() && current.rank != Rank::Action {
             return Vec::new();
+        }
+        if let StepKind::Unelected { .. } = current.kind {
+            return vec![current.member];
         }
 
         let mut contenders = Vec::new();
@@ -82,6 +96,12 @@ impl<'a> NearbySteps<'a> {
         since_action.any(|step| matches!(step.kind, StepKind::LeaseExpired { .. }))
     }
 
+    /// Returns true if something else than a request has begun after a moment.
+    pub fn has_news_since(self, moment: MomentId) -> bool {
+        let mut later = self.earlier().take(NEARBY_STEPS).take_while(|step| step.moment > moment);
+        later.any(|step| !step.kind.is_routine() && !matches!(step.kind, StepKind::Failed { .. }))
+    }
+
     /// Returns that action's steps that are still to be recorded, as far as they can be known.
     pub fn foreseen(self) -> &'a [Step] {
         let is_last =
@@ -94,7 +114,6 @@ impl<'a> NearbySteps<'a> {
     }
 
     pub fn next(self) -> Option<&'a Step> {
-        let is_told = |step: &&Step| self.steps.tells(step, self.zoom);
-        self.later().next().or_else(|| self.foreseen().iter().find(is_told))
+        self.later().next().or_else(|| self.foreseen().iter().find(|step| self.tells(step)))
     }
 }

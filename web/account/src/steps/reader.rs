@@ -47,6 +47,8 @@ pub(super) struct StepReader {
     followed: Option<Step>,
     /// The moment of the last election that was won.
     elected: MomentId,
+    /// The member that you've asked last. Its store is the one in sight.
+    yours: MachineId,
     last_index: Index,
     revision: i64,
 }
@@ -100,6 +102,9 @@ impl StepReader {
         let mut taken_until = None;
         let needed = needed_turns(&found);
         for (member, kind) in found {
+            if kind.is_your_ask() {
+                self.yours = member;
+            }
             let mut step = Step {
                 moment: id,
                 at: moment.at,
@@ -162,17 +167,17 @@ impl StepReader {
             PagesCopied | MetaSwitched { .. } | LeaseRenewed => {
                 own.is_none().then_some(Rank::Inner)
             }
-            Forwarded | Appended { .. } | Committed { .. } if self.request.is_brief() => {
+            Forwarded | Appended { .. } if self.request.is_brief() => Some(Rank::Joined),
+            Committed { .. } if self.request.is_brief() => {
+                main_if(self.recent.iter().any(|it| is_removal(it) && it.moment == step.moment))
+            }
+            Applied { .. } if self.recent.iter().any(is_removal) && self.request.is_brief() => {
                 Some(Rank::Joined)
             }
-            Applied { .. }
-                if self
-                    .recent
-                    .iter()
-                    .any(|it| matches!(it.kind, Compacted { .. } | LeaseRevoked { .. }))
-                    && self.request.is_brief() =>
-            {
-                Some(Rank::Joined)
+            // told at the leader, the sentence would stand above your member's untouched store
+            _ if is_removal(step) && self.consensus.is_in_touch(self.yours) => {
+                let is_again = own.is_some_and(|at| step.at.since(self.recent[at].at) <= TOGETHER);
+                main_if(step.member == self.yours && !is_again)
             }
             // under a load, these come again and again
             SegmentCut | Victim | Failed { .. } | Violated(_) => main_if(last.is_none()),
@@ -294,6 +299,11 @@ impl StepReader {
     }
 }
 
+/// Returns true if every member removes something from its store.
+fn is_removal(step: &Step) -> bool {
+    matches!(step.kind, StepKind::Compacted { .. } | StepKind::LeaseRevoked { .. })
+}
+
 fn main_if(is_news: bool) -> Option<Rank> {
     Some(if is_news { Rank::Main } else { Rank::Joined })
 }
@@ -304,7 +314,12 @@ fn turns(needed: &[(MachineId, Turn)], member: MachineId, kind: &StepKind) -> Ve
     if kind.turns().is_empty() || kind.is_recovery() {
         return kind.turns().into();
     }
-    Turn::ALL.into_iter().filter(|turn| needed.contains(&(member, *turn))).collect()
+    // only the step that removes or sends revisions marks them
+    let is_seen = |turn: &Turn| *turn != Turn::Mark || kind.turns().contains(turn);
+    Turn::ALL
+        .into_iter()
+        .filter(|turn| needed.contains(&(member, *turn)) && is_seen(turn))
+        .collect()
 }
 
 /// Returns each turn that a member needs in a moment, once. A moment may have thousands of findings.

@@ -31,6 +31,7 @@ use engine::{
     },
 };
 use figures::{omitted::Omitted, read::entry::label};
+use std::{borrow::Cow, cell::LazyCell};
 
 /// The line below a figure's picture.
 #[derive(Clone, PartialEq, Debug)]
@@ -125,7 +126,7 @@ impl<'a> Caption<'a> {
 
         // the steps before the slider's first stop are told by the text, or by an earlier section
         let start = session.span(lab).map_or(lab.timeline().cursor(), |span| span.start().0);
-        let step = lab.nearby_steps().current();
+        let step = lab.playhead().said_step();
         let is_waiting = control.stop == 0 && !control.is_playing;
         if step.moment > start && !is_waiting {
             Caption::of_step(
@@ -323,11 +324,18 @@ fn written<'a>(session: &'a LessonSession, lab: &Lab, control: &Control) -> Opti
     let story = session.story_cursor.as_ref();
     let story_step = story.and_then(|it| it.story.steps[..it.done].last()).map(|it| it.kind.name());
 
+    // while the clock holds for a moment's turns, the picture has yet to show what's true after it
+    let shown = LazyCell::new(|| {
+        let mut timeline = Cow::Borrowed(lab.timeline());
+        if lab.shown_moment() < timeline.cursor() {
+            timeline.to_mut().seek(lab.shown_moment());
+        }
+        timeline
+    });
+
     let applies = |caption: &&WrittenCaption| match &caption.from {
         CaptionStart::Start => control.stop == 0,
-        CaptionStart::Clause(clause) => {
-            clause.holds(lab.timeline(), session.answers.began.unwrap_or(0))
-        }
+        CaptionStart::Clause(clause) => clause.holds(&shown, session.answers.began.unwrap_or(0)),
         CaptionStart::StoryStep(name) => story_step.as_deref() == Some(name),
         CaptionStart::End => is_last,
     };

@@ -4,7 +4,10 @@ use crate::support::{
     tab::Tab,
     words::{EN, N1, N4, fill_gap, has_phrase},
 };
-use account::{cluster::frame, steps::StepKind};
+use account::{
+    cluster::frame,
+    steps::{StepKind, Turn},
+};
 use engine::{
     base::{MachineId, Time},
     lab::script,
@@ -23,8 +26,10 @@ use model::{
 
 const LOOK_MS: f64 = 20.0;
 const MIN_HEADLINE_MS: f64 = 1500.0;
-/// Its requests travel, its verdict is read, and the next timer runs out.
-const FAILED_TRY_MS: f64 = 4000.0;
+/// From a fault to the crown, however many tries fail.
+const ELECTION_MS: f64 = 13_500.0;
+/// An old leader may step down meanwhile, which is a step of its own.
+const STEPPING_DOWN_MS: f64 = 2500.0;
 
 /// Opens five members with a key. With seed 7, n4 leads.
 pub(super) fn cluster(seed: u64) -> Tab {
@@ -69,8 +74,7 @@ fn slowdown(tab: &mut Tab, line: &str) -> f64 {
 }
 
 #[test]
-fn a_new_leader_takes_under_13_seconds_besides_failed_tries_and_a_first_answer_under_12() {
-    let mut slow = Vec::new();
+fn a_first_answer_takes_under_12_seconds() {
     for seed in 1..=30 {
         let mut tab = cluster(seed);
         for line in ["put pet dog --endpoints=n1", "get pet --endpoints=n2"] {
@@ -79,12 +83,28 @@ fn a_new_leader_takes_under_13_seconds_besides_failed_tries_and_a_first_answer_u
             assert!((4000.0..12_000.0).contains(&waited), "seed {seed}, {line}: {waited}");
             tab.wait(3000.0);
         }
-        tab.type_line("crash leader");
-        let waited = time_until(&mut tab, is_elected);
-        let steps = tab.state.stage.lab.nearby_steps().of_action();
-        let failed = steps.iter().filter(|it| matches!(it.kind, StepKind::Unelected { .. }));
-        let limit = 13_000.0 + FAILED_TRY_MS * failed.count() as f64;
-        slow.extend((waited > limit).then_some((seed, waited)));
+    }
+}
+
+#[test]
+fn an_election_takes_about_12_seconds_however_many_tries_fail() {
+    let mut slow = Vec::new();
+    for (members, seed) in [3, 5, 7].into_iter().flat_map(|it| (1..=20).map(move |seed| (it, seed)))
+    {
+        for line in ["crash leader", "isolate leader"] {
+            let mut tab = Tab::open("");
+            tab.script(&format!("cluster {members} --seed={seed}; run until leader; run 6s"));
+            tab.type_line(line);
+            let is_crowned = |tab: &Tab| {
+                let turn = tab.state.stage.lab.nearby_steps().turn();
+                is_elected(tab) && turn.is_none_or(|(_, turn)| turn != Turn::Tally)
+            };
+            let waited = time_until(&mut tab, is_crowned);
+
+            let has_stepped_down = has_step(&tab, |it| *it == StepKind::SteppedDown);
+            let limit = ELECTION_MS + if has_stepped_down { STEPPING_DOWN_MS } else { 0.0 };
+            slow.extend((waited > limit).then_some((members, seed, line, waited)));
+        }
     }
     assert_eq!(slow, []);
 }

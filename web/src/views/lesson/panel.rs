@@ -259,7 +259,7 @@ fn narration(words: Words, state: &State, session: &LessonSession) -> Option<Str
         return Some(question::plain(&right.text));
     }
     if is_stepping(state, session) {
-        return Some(words.step_headline(state.stage.lab.nearby_steps().current()));
+        return Some(words.step_headline(state.stage.lab.playhead().said_step()));
     }
     let step = session.story_cursor.as_ref()?.story.steps.get(session.walked()?)?;
     Some(words.engine(&step.headline).to_string())

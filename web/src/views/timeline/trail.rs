@@ -55,7 +55,7 @@ impl Trail {
 
         let (lab, cursor) = (&stage.lab, stage.lab.timeline().cursor());
         let began = lab.steps().of_action(cursor)[0].moment;
-        let past = lab.nearby_steps().earlier().take_while(|step| step.moment >= began);
+        let past = lab.playhead().said_steps().take_while(|step| step.moment >= began);
         let omitted = model::present::stage::omitted(stage);
         let is_plain =
             |step: &Step| omitted.indexes && matches!(step.kind, StepKind::Appended { .. });

@@ -6,6 +6,8 @@
 //! 3. what has happened by itself since then (`event.rs`),
 //! 4. what's unusual about the cluster, or else who leads it (`cluster.rs`).
 //!
+//! A step's sentence waits until the picture has shown it, and `web/tests/headline/scenes.rs` checks that.
+//!
 //! Each sentence is a claim about the engine, and `tests/claims` checks it. Where the page can't be
 //! sure, it chooses one that says less. The words are in `text/headline`.
 //!
@@ -284,7 +286,7 @@ pub fn claim(lab: &Lab, frame: &Frame, cache: &HeadlineCache, excused: MomentId)
             if state.is_leaderless() {
                 uncounted_lease = situation.uncounted_lease();
             }
-            match lab.told_step() {
+            match lab.told_step().map(|_| lab.playhead().said_step()) {
                 Some(told) => situation.in_context(told, &state).unwrap_or_else(|| {
                     step = Some(told.clone());
                     (None, state)

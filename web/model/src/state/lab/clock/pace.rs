@@ -7,7 +7,7 @@
 
 use account::{
     Motion,
-    steps::{Hold, Rank, Step, StepKind, Turn, Zoom},
+    steps::{Election, Hold, Rank, Step, StepKind, Turn, Zoom},
 };
 use engine::{base::Time, lab::insight::story};
 
@@ -36,8 +36,17 @@ const ROOM_PART: u64 = 50;
 /// The clock holds for each turn of a step. What the last of several has changed stays, so that's shorter.
 const TURN_MS: f64 = 1000.0;
 const LAST_TURN_MS: f64 = 550.0;
-/// With the time after it, a verdict stays for two seconds at least.
-const VERDICT_MS: f64 = 1700.0;
+/// An election has two tallies, and what comes of each says it again.
+const VOTE_TALLY_MS: f64 = 700.0;
+/// A verdict holds the clock, and then its last messages arrive. That's two seconds together.
+const VERDICT_MS: f64 = 1300.0;
+const AFTER_VERDICT_MS: f64 = 750.0;
+/// In an election that is won, the waits have fixed times: until the first try, and from a verdict
+/// to the winning try. The first is shorter if its headline stays during a try that fails.
+const TIMERS_MS: f64 = 1400.0;
+const TIMERS_BEFORE_FAILURE_MS: f64 = 1200.0;
+const RETRY_MS: f64 = 500.0;
+const BEFORE_RETRY_MS: f64 = 250.0;
 /// The time in which nothing is to be seen passes at once: between the members of one hold, and
 /// before the first message to a restarted member.
 const BLINK_MS: f64 = 40.0;
@@ -131,6 +140,8 @@ pub struct Cue {
     kind: CueKind,
     /// How long the clock holds for its turns.
     hold_ms: f64,
+    /// How long the wait after it takes, if that doesn't depend on the cluster's time.
+    wait_ms: Option<f64>,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -147,7 +158,7 @@ enum CueKind {
 
 impl Cue {
     pub fn at(at: Time) -> Cue {
-        Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS), hold_ms: 0.0 }
+        Cue { at, kind: CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS), hold_ms: 0.0, wait_ms: None }
     }
 
     /// Leaves time to count the answers one by one.
@@ -170,7 +181,8 @@ impl Cue {
             Started { .. } | Silence { .. } | SteppedDown => CueKind::Timers,
             Request(_) => CueKind::Change(ROOM_MS, CLIENT_WAY),
             // their time is in their turn
-            Refused { .. } | Unelected { .. } => CueKind::Messages(MIN_WAIT_MS, MIN_WAIT_MS),
+            Refused { .. } => CueKind::Messages(MIN_WAIT_MS, MIN_WAIT_MS),
+            Unelected { .. } => CueKind::Messages(AFTER_VERDICT_MS, AFTER_VERDICT_MS),
             HeartbeatLost
             | Supported
             | Unsynced { .. }
@@ -187,24 +199,49 @@ impl Cue {
             Answered { .. } | Failed { .. } => CueKind::Messages(2.0 * BRIEF_MS, LONG_MS),
             _ if step.rank == Rank::Action => CueKind::Change(ROOM_MS, ONE_WAY),
             _ if step.kind.is_recovery() => CueKind::Change(BLINK_MS, ONE_WAY),
-            // the way to the client is short, and the answer stays at its member
-            Applied { .. } => CueKind::Messages(CLIENT_WAY_MS, ROUND_TRIP_MS),
             // its headline has been read during the turns
-            _ if !step.turns.is_empty() => CueKind::Messages(MESSAGE_MS, ROUND_TRIP_MS),
-            _ => return Cue::at(step.at),
+            _ if step.turns.last().copied() > step.kind.proof() => {
+                CueKind::Messages(MESSAGE_MS, ROUND_TRIP_MS)
+            }
+            _ => CueKind::Messages(BRIEF_MS, ROUND_TRIP_MS),
         };
-        Cue { at: step.at, kind, hold_ms: step.turns.iter().map(|turn| turn_ms(step, *turn)).sum() }
+        let hold_ms = step.turns.iter().map(|turn| turn_ms(step, *turn)).sum();
+        Cue { kind, hold_ms, ..Cue::at(step.at) }
+    }
+
+    /// Returns the cue of a step in an election that is summed up, so that all of it takes about
+    /// twelve seconds.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the usual time suits any other step")]
+    pub fn in_election(step: &Step, next: Option<&Step>, election: &Election) -> Cue {
+        use StepKind::*;
+        let exactly = |real_ms| CueKind::Messages(real_ms, real_ms);
+        let (kind, wait_ms) = match step.kind {
+            HeartbeatLost | Silence { .. } if next.is_some_and(|it| election.is_failure(it)) => {
+                (CueKind::Timers, Some(TIMERS_BEFORE_FAILURE_MS))
+            }
+            HeartbeatLost | Silence { .. } => (CueKind::Timers, Some(TIMERS_MS)),
+            Unelected { .. } => (exactly(BEFORE_RETRY_MS), Some(RETRY_MS)),
+            _ if election.is_failure(step) => (exactly(VOTE_MS), None),
+            PreVote | Candidate { .. } => (exactly(2.0 * VOTE_MS), None),
+            _ => return Cue::of(step),
+        };
+        Cue { kind, wait_ms, ..Cue::of(step) }
     }
 }
 
 fn turn_ms(step: &Step, turn: Turn) -> f64 {
+    let is_last = step.turns.last() == Some(&turn);
+    // what a compaction removes shrinks away slowly
+    let takes_long = turn == Turn::Compare || matches!(step.kind, StepKind::Compacted { .. });
     if turn == Turn::Load {
         LOAD_MS
     } else if let StepKind::Unelected { .. } = step.kind {
         VERDICT_MS
     } else if turn == Turn::Verdict {
         BRIEF_MS
-    } else if step.turns.len() > 1 && step.turns.last() == Some(&turn) && turn != Turn::Compare {
+    } else if turn == Turn::Tally && step.kind.is_election() {
+        VOTE_TALLY_MS
+    } else if is_last && (step.turns.len() > 1 || step.kind.proof().is_some()) && !takes_long {
         LAST_TURN_MS
     } else {
         TURN_MS
@@ -262,12 +299,8 @@ pub fn leg(step: Cue, next: Option<Time>, may_hurry: bool, now: Time) -> Leg {
     }
     let span = wait_end.since(end);
     let min_ms = if is_all_wait { BRIEF_MS } else { MIN_WAIT_MS };
-    stretch(
-        end,
-        wait_end,
-        (millis(span) * WAIT_SLOWDOWN).clamp(min_ms, MAX_WAIT_MS),
-        Motion::Wait(span),
-    )
+    let usual_ms = (millis(span) * WAIT_SLOWDOWN).clamp(min_ms, MAX_WAIT_MS);
+    stretch(end, wait_end, step.wait_ms.unwrap_or(usual_ms), Motion::Wait(span))
 }
 
 /// Returns the real time from the first of these cues to `end`, if every wait hurries.

@@ -21,6 +21,11 @@ use engine::{
 const CONSEQUENCES: Time = Time::from_ms(10_000);
 
 impl Clock {
+    /// Returns true if the failed tries of an election are one step. An excerpt has its own cues.
+    pub(super) fn sums_up_elections(&self) -> bool {
+        self.playback.playing && self.playback.is_auto() && self.excerpt.is_none()
+    }
+
     /// Decides how time passes from the playhead on, and which step the headline shows.
     pub(super) fn plan_leg(&mut self, nearby: NearbySteps) {
         let now = nearby.timeline.now();
@@ -93,8 +98,19 @@ impl Clock {
         };
         let is_counted = matches!(step.kind, StepKind::Appended { .. })
             && self.viewing.zoom.part() == Some(Part::Raft);
-        let cue = if is_counted { Cue::long(step.at) } else { Cue::of(step) };
-        let leg = pace::leg(cue, next_at, may_hurry, nearby.timeline.now());
+        let mut cue = match nearby.election(step) {
+            Some(election) => Cue::in_election(step, next, &election),
+            None if is_counted => Cue::long(step.at),
+            None => Cue::of(step),
+        };
+        // the time between the members of a hold passes at once, and would be missing for the sentence
+        let now = nearby.timeline.now();
+        if cue.has_turns()
+            && let Some(hold) = nearby.holds().iter().find(|hold| hold.told == step)
+        {
+            cue.at = hold.gathered.min(now);
+        }
+        let leg = pace::leg(cue, next_at, may_hurry, now);
 
         let leads_to_news = !leg.motion.is_slow() && next.is_some_and(|it| !it.kind.is_routine());
         let is_skipped = step.moment <= self.skipped && !is_past && leg.motion.is_slow();
@@ -179,16 +195,18 @@ impl Clock {
 }
 
 /// Keeps slow motion slow enough to follow each vote and your answer. A step's own time can't do
-/// that, because a rival's votes and an answer may set out anywhere in it.
+/// that, because they may set out anywhere in it.
 fn with_messages(mut leg: Leg, nearby: NearbySteps) -> Leg {
     if leg.motion != Motion::Slow || nearby.zoom != Zoom::Cluster {
         return leg;
     }
-    let (world, holds, contenders) = (nearby.timeline.world(), nearby.holds(), nearby.contenders());
+    let (world, holds, step) = (nearby.timeline.world(), nearby.holds(), nearby.current());
+    let is_failure = nearby.election(step).is_some_and(|election| election.is_failure(step));
+    let contender = if is_failure { None } else { step.contender() };
     for packet in world.packets() {
         let is_answer =
             packet.to == Peer::Client(TERMINAL) && matches!(packet.body, Body::Reply { .. });
-        let is_vote = candidate(world, packet).is_some_and(|it| contenders.contains(&it));
+        let is_vote = contender.is_some_and(|member| is_vote_for(world, packet, member));
         let trip = shown_trip(&holds, packet.sent..packet.due);
         if (is_answer || is_vote) && trip.contains(&nearby.timeline.now()) {
             let real_ms = if is_vote { pace::VOTE_MS } else { pace::CLIENT_WAY_MS };
@@ -198,20 +216,16 @@ fn with_messages(mut leg: Leg, nearby: NearbySteps) -> Leg {
     leg
 }
 
-/// Returns the member that asks for a vote with a packet or gets its answer, while it's still counting.
-#[expect(clippy::wildcard_enum_match_arm, reason = "no other message is part of an election")]
-fn candidate(world: &World, packet: &Packet) -> Option<MachineId> {
-    let Body::Raft(message) = &packet.body else { return None };
-    let (Peer::Member(member), role) = (match message.msg_type {
-        MessageType::PreVote => (packet.from, Role::PreCandidate),
-        MessageType::PreVoteResp => (packet.to, Role::PreCandidate),
-        MessageType::Vote => (packet.from, Role::Candidate),
-        MessageType::VoteResp => (packet.to, Role::Candidate),
-        _ => return None,
-    }) else {
-        return None;
-    };
-    (world.machine(member)?.server.as_ref()?.raft().raft.role == role).then_some(member)
+/// Returns true if a packet answers a member that is still counting its votes or pre-votes.
+fn is_vote_for(world: &World, packet: &Packet, member: MachineId) -> bool {
+    let Body::Raft(message) = &packet.body else { return false };
+    let server = world.machine(member).and_then(|it| it.server.as_ref());
+    packet.to == Peer::Member(member)
+        && matches!(
+            (message.msg_type, server.map(|it| it.raft().raft.role)),
+            (MessageType::PreVoteResp, Some(Role::PreCandidate))
+                | (MessageType::VoteResp, Some(Role::Candidate))
+        )
 }
 
 /// Lets slow motion hold at the deciding moments of the steps that get their time.
@@ -221,16 +235,14 @@ fn with_holds(leg: Leg, nearby: NearbySteps, is_played: impl Fn(&Step) -> bool) 
     if !leg.motion.is_slow() || nearby.zoom == Zoom::Clients {
         return leg;
     }
-    if let Some(hold) = nearby.hold().filter(|it| is_played(it.step)) {
+    if let Some(hold) = nearby.hold().filter(|it| is_played(it.told)) {
         return Leg::of_turn(&hold, nearby.zoom, now);
     }
 
-    match nearby.next() {
-        Some(next)
-            if next.turns.contains(&Turn::Tally) && !next.is_only_voter && is_played(next) =>
-        {
-            leg.before_arrival(next.at, now)
-        }
-        Some(_) | None => leg,
-    }
+    // an election has two tallies, and no time to hold before each
+    let is_counted = |step: &&Step| {
+        step.turns.contains(&Turn::Tally) && !step.is_only_voter && nearby.election(step).is_none()
+    };
+    let next = nearby.next().filter(|step| is_counted(step) && is_played(step));
+    next.map_or(leg, |next| leg.before_arrival(next.at, now))
 }

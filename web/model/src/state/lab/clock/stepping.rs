@@ -25,14 +25,16 @@ const ONE_ROUND: Time = Time::from_ms(12);
 impl Lab {
     pub fn nearby_steps(&self) -> NearbySteps<'_> {
         let (zoom, is_streaming) = (self.clock.viewing.zoom, self.is_streaming());
-        NearbySteps { timeline: &self.timeline, steps: &self.steps, zoom, is_streaming }
+        let (timeline, sums_up_elections) = (&self.timeline, self.clock.sums_up_elections());
+        NearbySteps { timeline, steps: &self.steps, zoom, is_streaming, sums_up_elections }
     }
 
     /// Lends out the clock together with the steps that it goes by.
     pub(super) fn clock_and_steps(&mut self) -> (&mut Clock, NearbySteps<'_>) {
         let (zoom, is_streaming) = (self.clock.viewing.zoom, self.is_streaming());
         let Lab { clock, timeline, steps, .. } = self;
-        (clock, NearbySteps { timeline, steps, zoom, is_streaming })
+        let sums_up_elections = clock.sums_up_elections();
+        (clock, NearbySteps { timeline, steps, zoom, is_streaming, sums_up_elections })
     }
 
     fn is_streaming(&self) -> bool {

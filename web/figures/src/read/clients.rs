@@ -113,7 +113,7 @@ fn named_endpoint(action: &Action) -> Option<MachineId> {
 /// Returns where your wire is until you've asked: where the action's request will go, or else at the
 /// leader with which the action began. So it holds still through an election.
 fn usual_endpoint(Rows { rows, outlook, .. }: &Rows, has_acted: bool) -> Option<MachineId> {
-    let coming = outlook.endpoint.filter(|it| has_acted && outlook.asked == Some(*it));
+    let coming = outlook.endpoint.filter(|it| has_acted && outlook.asked.first() == Some(it));
     let leader = outlook.leaders.get(usize::from(has_acted && outlook.has_election)).copied();
     let mut members = coming.into_iter().chain(leader).chain(rows.iter().map(|row| row.member.id));
     members.find(|member| rows.iter().any(|row| row.member.id == *member))

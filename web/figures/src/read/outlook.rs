@@ -7,23 +7,22 @@ use account::{
     survey::recent_acts,
 };
 use engine::{
-    base::{ClientId, Index, MachineId, stable_sort::Order},
-    lab::script::TERMINAL,
-    sim::{Action, MomentId, timeline::Timeline},
+    base::{Index, MachineId, stable_sort::Order},
+    sim::{Action, timeline::Timeline},
 };
 
 /// An action with more new entries or revisions is a load, under which the columns scroll.
 const MAX_NEW_COLUMNS: i64 = 3;
-const SEARCHED_STEPS: usize = 100;
+const REMEMBERED_ASKS: usize = 100;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Outlook {
-    /// The member of your request, if that's open during the action or has failed before.
-    pub asked: Option<MachineId>,
+    /// The members that you've asked by the action's end, the last one first.
+    pub asked: Vec<MachineId>,
     /// The member that gets the action's request, from any client.
     pub endpoint: Option<MachineId>,
-    /// The member whose history a new watcher reads.
-    pub watched: Option<MachineId>,
+    /// The members whose stores get a watcher or are compacted.
+    pub marked: Vec<MachineId>,
     /// The last leader and the one before it.
     pub leaders: Vec<MachineId>,
     pub has_election: bool,
@@ -37,8 +36,6 @@ pub struct Outlook {
     pub repaired: Option<MachineId>,
     /// The members that hear a leader again, each with the revision that it has until then.
     pub returned: Vec<(MachineId, i64)>,
-    /// The first member that compacts its store.
-    pub compacted: Option<MachineId>,
     /// The order of the rows from before a reconnection, or else empty.
     pub order: Vec<MachineId>,
     pub indexes: AxisOutlook,
@@ -56,6 +53,8 @@ pub struct AxisOutlook {
 impl Outlook {
     /// Without `looks_ahead`, only the recording counts, so that a picture can't give an answer away.
     pub fn new(playhead: Playhead, looks_ahead: bool) -> Outlook {
+        use StepKind::{Compacted, Sent, Unsynced, Watching};
+
         let recorded = playhead.nearby.of_action();
         let foreseen = if looks_ahead { playhead.nearby.foreseen() } else { &[] };
         let steps = Vec::from_iter(recorded.iter().chain(foreseen));
@@ -63,12 +62,10 @@ impl Outlook {
             steps.iter().find(|it| is_it(&it.kind)).map(|it| it.member)
         };
 
-        let last_sent = |is_its: fn(ClientId) -> bool| {
-            let sent = steps
-                .iter()
-                .rfind(|it| matches!(it.kind, StepKind::Sent { client } | StepKind::Unsynced { client, .. } | StepKind::Watching { client, .. } if is_its(client)));
-            sent.map(|step| step.member)
+        let members = |is_it: fn(&StepKind) -> bool| {
+            steps.iter().rev().filter(move |it| is_it(&it.kind)).map(|it| it.member)
         };
+        let asked_before = playhead.nearby.steps.asked(recorded[0].moment).take(REMEMBERED_ASKS);
 
         let is_election = |step: &&Step| matches!(step.kind, StepKind::Elected { .. });
         let earlier = playhead.nearby.steps.elections(recorded[0].moment);
@@ -81,10 +78,13 @@ impl Outlook {
         let follows = steps.iter().filter(|it| matches!(it.kind, StepKind::Follows { .. }));
 
         Outlook {
-            watched: find(|it| matches!(it, StepKind::Unsynced { .. })),
-            asked: last_sent(|client| client == TERMINAL)
-                .or_else(|| still_asked(playhead, recorded[0].moment)),
-            endpoint: last_sent(|_| true),
+            asked: members(StepKind::is_your_ask).chain(asked_before).collect(),
+            endpoint: members(|it| matches!(it, Sent { .. } | Unsynced { .. } | Watching { .. }))
+                .next(),
+            marked: members(|it| {
+                matches!(it, Compacted { .. } | Unsynced { .. } | Watching { .. })
+            })
+            .collect(),
             leaders,
             has_election: steps.iter().any(is_election),
             term_starts: Vec::from_iter(won.map(|step| step.last_index as i64)),
@@ -96,7 +96,6 @@ impl Outlook {
             repaired: find(|it| matches!(it, StepKind::Dropped { .. }))
                 .or(find(|it| matches!(it, StepKind::CaughtUp { .. }))),
             returned: follows.map(|step| (step.member, step.revision)).collect(),
-            compacted: find(|it| matches!(it, StepKind::Compacted { .. })),
             order: order_before_reconnecting(playhead.nearby.timeline),
             indexes: AxisOutlook::new(
                 &steps,
@@ -123,13 +122,6 @@ impl AxisOutlook {
             last,
         }
     }
-}
-
-/// Returns the member of your last request before a moment, unless that has succeeded by then.
-fn still_asked(playhead: Playhead, moment: MomentId) -> Option<MachineId> {
-    let earlier = playhead.nearby.steps.up_to(moment).iter().rev().take(SEARCHED_STEPS);
-    let mut open = earlier.take_while(|step| step.kind != StepKind::Answered { client: TERMINAL });
-    open.find(|step| step.kind == StepKind::Sent { client: TERMINAL }).map(|step| step.member)
 }
 
 /// If the last action has reconnected the network, returns the members side by side as they were.

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     layouts::LayoutHints,
-    read::{Capacity, Rows},
+    read::{Capacity, Rows, store::view::StoreView},
     scene::{Em, Rect, Theme},
     widgets::{Painter, store::StoreSize},
 };
@@ -72,7 +72,7 @@ pub struct Measures {
     pub store_keys: usize,
     /// It has up to three members, and no stores.
     pub is_triangle: bool,
-    pub(super) store_size: StoreSize,
+    store_size: StoreSize,
     pub(super) is_wide: bool,
     pub(super) is_low: bool,
     dock_height: i32,
@@ -128,6 +128,21 @@ impl Measures {
             reach: (stage.width() * reach_percent / 100).min(theme.px(MAX_REACH)),
             radius: theme.px(radius),
         }
+    }
+
+    /// Returns the size of the stores. They only get a line below their keys if the action fills it.
+    pub(super) fn store_size(&self, rows: &Rows) -> StoreSize {
+        let has_marks = |store: &StoreView| {
+            store.watcher_count > 0
+                || store.keys.as_ref().is_ok_and(|keys| keys.compacted > 0)
+                || rows.outlook.marked.contains(&store.member)
+        };
+        // in half of a narrow stage, what the corner says moves down there
+        let has_footer = rows.stores.iter().any(has_marks)
+            || rows.request.as_ref().is_some_and(|it| it.reads_at.is_some())
+            || rows.stores.len() > 1 && !self.is_wide;
+        let size = self.store_size;
+        StoreSize { footer: if has_footer { size.footer } else { size.theme.gap }, ..size }
     }
 }
 
@@ -284,8 +299,8 @@ fn take_shelf(stage: &mut Rect, rows: &Rows, measures: &Measures, theme: &Theme)
         return stage.below(0);
     }
     stage.take_bottom(theme.stroke);
-    let shelf =
-        stage.take_bottom(measures.store_size.height(rows.keys.len().min(measures.store_keys)));
+    let shelf = stage
+        .take_bottom(measures.store_size(rows).height(rows.keys.len().min(measures.store_keys)));
     stage.take_bottom(if measures.is_wide { theme.padding } else { theme.stroke });
     shelf.shrink_x(theme.stroke)
 }

@@ -11,7 +11,7 @@ const NOTE_OVERHANG: Em = Em(3.5);
 
 impl<'a> Drawing<'a> {
     pub(super) fn stores(&self, scene: &mut Scene, space: &mut Room) -> Vec<StoreFrames<'a>> {
-        let mut all = Vec::new();
+        let (mut all, size) = (Vec::new(), self.measures.store_size(self.rows));
         for (view, rect) in self.rows.stores.iter().zip(&self.layout.stores) {
             let labels = StoreLabels {
                 omits_revisions: self.rows.omitted.revisions,
@@ -19,9 +19,11 @@ impl<'a> Drawing<'a> {
                 source: self.rows.narration.is_slow.then(|| Ring::Drum.of(view.member)),
                 ..StoreLabels::default()
             };
-            let frames =
-                Store { view, labels: &labels, size: self.measures.store_size, has_card: true }
-                    .draw(&self.painter, scene, *rect);
+            let frames = Store { view, labels: &labels, size, has_card: true }.draw(
+                &self.painter,
+                scene,
+                *rect,
+            );
             if let Some(tether) = self.tether(view.member, &frames) {
                 space.avoid(&tether);
                 let path = tether.rounded_path(self.theme.tile_height.into());

@@ -61,6 +61,7 @@ pub(crate) fn stores(
             Difference::Revision(_)
             | Difference::Compaction(_)
             | Difference::NotRunning
+            | Difference::Starting
             | Difference::OtherCluster => None,
         });
     }
@@ -73,14 +74,12 @@ fn owners<'a>(rows: &'a Rows, source: &Source, pins: &Pins) -> Vec<(&'a Sheet, &
     let sheet_of =
         |row: &Row| rows.network.sheets.iter().find(|it| it.members.contains(&row.member.id));
 
-    // a store that the visitor or a lesson has chosen is shown even if its member is down
-    let outlook = &rows.outlook;
-    let chosen = [source.choice.store, pins.member, outlook.restarted].into_iter().flatten();
+    // the owner stays whatever happens to it, because a change would look like a change of the keys
+    let chosen = [source.choice.store, pins.member].into_iter().flatten();
     let last_asked = source.frame.request.map(|(_, member)| member);
-    let asked = [outlook.compacted, outlook.asked, outlook.watched, outlook.repaired, last_asked];
+    let wanted = chosen.chain(rows.outlook.asked.iter().copied()).chain(last_asked);
+    let wanted = wanted.filter_map(seated);
     let running = |row: &&Row| row.member.revision.is_some();
-    let wanted = chosen.filter_map(seated);
-    let wanted = wanted.chain(asked.into_iter().flatten().filter_map(seated).filter(running));
 
     let mut sheets = Vec::from_iter(&rows.network.sheets);
     sheets.order_by_key(|sheet| Reverse(sheet.members.len()));

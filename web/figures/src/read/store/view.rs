@@ -74,6 +74,8 @@ pub enum Difference {
     /// It has the same revision, but was compacted at another.
     Compaction(i64),
     NotRunning,
+    /// It has restarted, and has yet to load its store.
+    Starting,
     OtherCluster,
 }
 
@@ -253,7 +255,8 @@ impl StoreView {
         let (Ok(own), Ok(theirs), Some(revision)) =
             (&self.keys, &other.store, other.member.revision)
         else {
-            return Some(Difference::NotRunning);
+            let is_starting = other.member.runs();
+            return Some(if is_starting { Difference::Starting } else { Difference::NotRunning });
         };
         if !world.is_same_history(self.member, other.member.id) {
             Some(Difference::OtherCluster)

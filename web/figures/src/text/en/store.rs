@@ -44,6 +44,7 @@ words! {
         ahead(members: &str, revision: i64): "The newest revision is {revision}, at {members}.";
         compacted_at(members: &str, revision: i64): "Compacted at {revision}: {members}.";
         not_compacted(members: &str): "Not compacted: {members}.";
+        starting(members: &str): "Still starting: {members}.";
         not_running(members: &str): "Not running: {members}.";
         other_cluster(members: &str): "In another cluster: {members}.";
         differ(count: usize): { 1 => "{count} differs", _ => "{count} differ" };

@@ -58,6 +58,7 @@ fn sentence(words: Words, own: i64, difference: Difference, members: &str) -> St
         Difference::Compaction(..=0) => text.not_compacted(members),
         Difference::Compaction(revision) => text.compacted_at(members, revision),
         Difference::NotRunning => text.not_running(members),
+        Difference::Starting => text.starting(members),
         Difference::OtherCluster => text.other_cluster(members),
     }
 }

@@ -89,6 +89,8 @@ pub struct Section<'a> {
     pub names_roles: bool,
     /// An answer stays when a lease runs out afterwards.
     pub keeps_answer: bool,
+    /// An entry is dashed again if a crash has made its member forget the commit.
+    pub shows_forgotten_commits: bool,
     /// An answer goes if the figure lights other entries.
     pub prefers_lights: bool,
     /// The run has ended, and the picture is a still.

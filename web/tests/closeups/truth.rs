@@ -111,7 +111,7 @@ impl Checks {
         if matches!(part, Part::Raft | Part::KeyIndex | Part::Watchers | Part::Txn) {
             for element in close_up.scene.elements.iter().filter(|it| it.flight().is_none()) {
                 if let Some(owner) = element.id.member.and_then(|id| world.machine(id)) {
-                    self.that("widget", element, is_true_of_member(element, owner));
+                    self.that("widget", element, is_true_of_member(element, owner, world));
                 }
             }
         }

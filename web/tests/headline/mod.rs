@@ -1,11 +1,12 @@
 //! Whatever you try, the headline says what happened. `actions` tries every action and every error, and `experiments` the classic
-//! experiments. `HEADLINES=1` with `--nocapture` prints all sentences, to be read.
+//! experiments. `scenes` compares headlines with the picture. `HEADLINES=1` with `--nocapture` prints all sentences, to be read.
 
 mod actions;
 mod experiments;
 #[path = "../../model/tests/claims/oracle/mod.rs"]
 mod oracle;
 mod queues;
+mod scenes;
 
 use account::cluster::frame;
 use model::{

@@ -43,6 +43,7 @@ pub enum Intent {
     Answer(Answer),
     /// A watch from a revision, and the last few events in a response to a watcher.
     Watch {
+        label: Label,
         start: i64,
     },
     Events(Vec<Label>),
@@ -135,7 +136,10 @@ pub fn of_client_packet(rows: &Rows, packet: &Packet) -> Option<Intent> {
             && let [WatchSay::Create(create)] = &watch.says[..]
             && create.start_revision > 0
         {
-            return Some(Intent::Watch { start: create.start_revision });
+            return Some(Intent::Watch {
+                label: Label::of_request(request),
+                start: create.start_revision,
+            });
         }
         return Some(Intent::Request(Label::of_request(request)));
     }

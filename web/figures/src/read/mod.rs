@@ -36,6 +36,7 @@ use crate::{
     scene::columns::{Column, columns},
 };
 use account::{
+    answer::Answer,
     cluster::{
         frame::{MemberView, PacketView, Role},
         tally::{Tally, Topic},
@@ -226,7 +227,7 @@ impl Rows {
 
         let describe = describer(timeline, [&request, &second_request], script.as_ref());
         let row = |member: &Contents| {
-            let log = Log::read(member, &members, &indexes, setup_end, source.omitted, &describe);
+            let log = Log::read(source, member, &members, &indexes, setup_end, &describe);
             let store = Keys::read(source, member, &members, read_keys, &revisions);
             let row = Row::new(source, member, log, store, request.as_ref(), &narration, &focus);
             Row { dropped: Dropped::find(source, member.view.id, disks), ..row }
@@ -269,8 +270,22 @@ impl Rows {
             script: script.clone(),
             agreement,
         };
+        read.explain_restart_entry();
         read.stores = store::choice::stores(&read, source, &members, &pins, store_keys);
         read
+    }
+
+    /// A member that starts announces itself through the log. No message with words carries that entry.
+    fn explain_restart_entry(&mut self) {
+        let is_last = self.indexes.last().is_some_and(|it| it.is_internal && it.from > 1);
+        let is_back = self.outlook.restarted.is_some_and(|it| self.narration.has_returned(it));
+        if is_last
+            && is_back
+            && self.omitted.is_empty()
+            && let Some(leader) = self.rows.iter_mut().find(|row| row.member.role == Role::Leader)
+        {
+            leader.remark.get_or_insert(Remark::LogsRestart);
+        }
     }
 
     /// Returns false for a single machine in a lesson that hasn't come to elections.
@@ -426,8 +441,11 @@ impl Row {
         let (world, id) = (source.timeline.world(), member.view.id);
         // one machine needs no words for agreeing with itself
         let is_alone = source.omitted.terms && source.frame.members.len() == 1;
+        let mut view = member.shown_view();
+        // a figure that leaves things out hasn't come to the vote lease
+        view.vote_lease.take_if(|_| !source.omitted.is_empty());
         Row {
-            member: member.shown_view(),
+            member: view,
             log,
             dropped: None,
             remark: if is_alone { None } else { narration.remark(member) },
@@ -453,10 +471,16 @@ fn requests(
         return (told_request::of_story(timeline, script), None);
     }
     // a lesson says itself what to look at
-    let is_outdated = !source.section.keeps_answer
-        && source.playhead.is_some_and(|it| it.nearby.has_lease_expired());
+    let nearby = source.playhead.filter(|_| !source.section.keeps_answer).map(|it| it.nearby);
+    let is_outdated = |request: &Request| {
+        // what becomes of the entry of a write that has timed out is still to be seen
+        let is_open = request.index.is_some()
+            && matches!(request.given_answer(), Some(Answer::Failed { fate: Some(_), .. }));
+        let ended = request.ended.filter(|_| !is_open && source.followed.is_none());
+        nearby.zip(ended).is_some_and(|(nearby, ended)| nearby.has_news_since(ended))
+    };
     let mut followed = Request::followed(timeline, source.followed)
-        .filter(|request| !is_outdated || request.is_waiting())
+        .filter(|request| !is_outdated(request))
         .filter(|request| !(source.section.prefers_lights && pins.outshine(source, request)))
         .filter(|request| !source.section.start.is_some_and(|start| request.had_ended_by(start)))
         .filter(|request| request.began > source.section.hides_requests_until);

@@ -7,12 +7,12 @@ use account::{
         Rank, Step, StepKind, Turn,
         rounds::{Reason, Vote},
     },
+    survey::reaches_majority,
 };
 use engine::{
     base::{MachineId, Time},
     etcd::raft::Role,
-    lab::script::TERMINAL,
-    sim::{MomentId, World},
+    sim::MomentId,
 };
 
 /// A shorter wait is over before its sign could be read.
@@ -48,10 +48,12 @@ pub enum Remark {
     Unaware,
     LeaderCrashed,
     HeartbeatsLost,
+    Stranded,
     Restarted,
     LoadsDatabase,
     ReadsWal,
     Reapplies,
+    LogsRestart,
     Discards,
     NoHeartbeat,
     AsksFirst,
@@ -107,32 +109,22 @@ impl Narration {
         };
         let coming = nearby.of_action()[narration.past.len()..].iter().chain(nearby.foreseen());
         narration.past.retain(is_own);
-        narration.focus_on_verdict(coming);
+        narration.add_late_refusals(coming);
         narration
     }
 
-    /// A verdict comes with all refusals of its try. They and its tally go once a rival begins, whose own would be mixed up with them.
-    fn focus_on_verdict<'a>(&mut self, coming: impl Iterator<Item = &'a Step>) {
+    /// A verdict comes with all refusals of its try, also those that arrive just after the decisive one.
+    fn add_late_refusals<'a>(&mut self, coming: impl Iterator<Item = &'a Step>) {
         let verdict = self.step.as_ref().filter(|it| matches!(it.kind, StepKind::Unelected { .. }));
-        let Some(verdict) = verdict else { return };
-        let is_refusal = |step: &Step| matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == verdict.member);
-
-        let later = || self.past.iter().filter(|it| it.moment > verdict.moment);
-        if let Some(rival) = later().rfind(|it| it.kind.begins_try()) {
-            // a member's refusal is only a step the first time, so it also stands for the rival's
-            let is_verdict = |it: &Step| matches!(it.kind, StepKind::Unelected { .. });
-            let has_failed = later().any(|it| it.member == rival.member && is_verdict(it));
-            self.past.retain(|it| has_failed || !is_refusal(it));
-            self.contenders.retain(|it| *it != verdict.member);
-        } else {
+        if let Some(verdict) = verdict {
             let own = coming.take_while(|it| it.at.since(verdict.at) < ONE_TRY);
-            self.past.extend(own.filter(|it| is_refusal(it)).cloned());
+            self.past.extend(own.filter(|it| is_refusal_of(it, verdict)).cloned());
         }
     }
 
     /// Returns what the headline's step says about a member, or else what has become of it.
     pub(super) fn remark(&self, contents: &Contents) -> Option<Remark> {
-        let (world, member) = (contents.world, contents.view.id);
+        let member = contents.view.id;
         if let Some(reveal) = contents.reveal.filter(|_| self.step.is_some()) {
             match (reveal.turn, &reveal.step.kind) {
                 (Some(Turn::Tally), _) => return None,
@@ -147,11 +139,13 @@ impl Narration {
 
         let own = self.past.iter().filter(|step| step.member == member);
         let current = own.clone().rfind(|it| self.is_part_of_step(it));
-        if let Some(remark) = current.and_then(|it| self.remark_after_turns(it)) {
-            return Some(remark);
+        let remark = current.and_then(|it| self.remark_after_turns(it));
+        let is_over = remark == Some(Remark::TrustsLeader) && contents.view.vote_lease.is_none();
+        if remark.is_some() && !is_over {
+            return remark;
         }
 
-        if let Some(remark) = self.bystander(world, member) {
+        if let Some(remark) = self.bystander(contents) {
             return Some(remark);
         }
 
@@ -167,11 +161,11 @@ impl Narration {
     /// Returns true if the headline's step includes another one.
     fn is_part_of_step(&self, step: &Step) -> bool {
         let Some(told) = &self.step else { return false };
+        if let StepKind::Unelected { .. } = told.kind {
+            return step == told || is_refusal_of(step, told);
+        }
         if step.moment < told.moment {
-            // a verdict keeps the refusals that have led to it
-            return matches!(told.kind, StepKind::Unelected { .. })
-                && matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == told.member)
-                && told.at.since(step.at) < ONE_TRY;
+            return false;
         }
         // the headline follows one contender, and the picture shows all
         told.kind.is_like(&step.kind) || told.kind.is_unrest() && step.contender().is_some()
@@ -194,14 +188,26 @@ impl Narration {
     }
 
     /// Returns what an election means for a member that the step isn't about.
-    fn bystander(&self, world: &World, member: MachineId) -> Option<Remark> {
-        let raft = &world.machine(member)?.server.as_ref()?.raft().raft;
-        let step = &self.step.as_ref()?.kind;
-        if let StepKind::Elected { term, .. } = *step {
-            let is_deposed = raft.role == Role::Leader && raft.term < term;
-            return (is_deposed && !self.is_counting).then_some(Remark::Unaware);
+    fn bystander(&self, contents: &Contents) -> Option<Remark> {
+        let (machine, member) = (contents.machine?, contents.view.id);
+        let raft = &contents.server()?.raft().raft;
+        let own = || self.past.iter().filter(|it| it.member == member).filter_map(Remark::of);
+        let step = self.step.as_ref().map(|it| &it.kind);
+        if let Some(&StepKind::Elected { term, .. }) = step
+            && raft.role == Role::Leader
+            && raft.term < term
+            && !self.is_counting
+        {
+            return Some(Remark::Unaware);
+        }
+        if raft.role == Role::Leader
+            && own().any(|it| it == Remark::HeartbeatsLost)
+            && !reaches_majority(contents.world, machine)
+        {
+            return Some(Remark::Stranded);
         }
 
+        let step = step?;
         if matches!(*step, StepKind::Candidate { term, .. } if term == raft.term)
             && raft.role == Role::Follower
             && self.contenders.contains(&member)
@@ -209,20 +215,17 @@ impl Narration {
             return Some(Remark::GivesWay);
         }
 
-        if self.wait.is_some()
-            && raft.role == Role::Follower
-            && raft.election_elapsed >= OVERDUE_TICKS
-        {
-            return Some(Remark::NoHeartbeat);
-        }
-
-        let has_ignored = self
-            .past
-            .iter()
-            .any(|it| it.member == member && Remark::of(it) == Some(Remark::TrustsLeader));
+        let is_waiting = raft.role == Role::Follower && raft.election_elapsed >= OVERDUE_TICKS;
         let has_waited =
-            raft.role == Role::Follower && raft.election_elapsed >= raft.config.election_tick;
-        (*step == StepKind::PreVote && has_ignored && has_waited).then_some(Remark::HasWaited)
+            contents.view.vote_lease.is_none() && own().any(|it| it == Remark::TrustsLeader);
+        let is_asked = matches!(step, StepKind::PreVote | StepKind::Unelected { .. });
+        if is_waiting && has_waited && is_asked {
+            return Some(Remark::HasWaited);
+        }
+        let is_silent = matches!(step, StepKind::HeartbeatLost | StepKind::Silence { .. })
+            // beside a verdict, only those that have refused matter
+            || self.wait.is_some() && !matches!(step, StepKind::Unelected { .. });
+        (is_waiting && is_silent).then_some(Remark::NoHeartbeat)
     }
 
     /// Returns true if a member's pre-vote is beside the point: it has had its verdict, or the step
@@ -233,24 +236,20 @@ impl Narration {
 
     /// Returns true if a member has only just heard from the leader again.
     pub fn is_returning(&self, member: MachineId) -> bool {
+        self.step.as_ref().is_some_and(|step| matches!(step.kind, StepKind::Follows { .. }))
+            && self.has_returned(member)
+    }
+
+    /// Returns true if a member has heard the leader again since the last action.
+    pub(super) fn has_returned(&self, member: MachineId) -> bool {
         let follows = |step: &Step| matches!(step.kind, StepKind::Follows { .. });
-        self.step.as_ref().is_some_and(follows)
-            && self.past.iter().any(|it| it.member == member && follows(it))
+        self.past.iter().any(|it| it.member == member && follows(it))
     }
 
     /// Returns the member that your last request has been sent to so far, while its steps are told.
     pub fn asked(&self) -> Option<MachineId> {
-        use StepKind::*;
         self.step.as_ref()?;
-        let sent = self.past.iter().rfind(|it| {
-            matches!(
-                it.kind,
-                Sent { client: TERMINAL }
-                    | Watching { client: TERMINAL, .. }
-                    | Unsynced { client: TERMINAL, .. }
-            )
-        });
-        sent.map(|step| step.member)
+        self.past.iter().rfind(|it| it.kind.is_your_ask()).map(|step| step.member)
     }
 
     /// Returns true if a heartbeat that was sent at this time only asks again what a step's own have asked.
@@ -281,6 +280,12 @@ impl Narration {
             |it: &Step| it.member == member && matches!(it.kind, StepKind::Elected { .. });
         (self.step.is_some() || !is_first) && self.past.iter().any(is_elected)
     }
+}
+
+/// Returns true if a step refuses the try that has this verdict.
+fn is_refusal_of(step: &Step, verdict: &Step) -> bool {
+    matches!(step.kind, StepKind::Refused { candidate, .. } if candidate == verdict.member)
+        && verdict.at.since(step.at) < ONE_TRY
 }
 
 impl Remark {
@@ -382,6 +387,7 @@ impl Remark {
             Crashed
                 | LeaderCrashed
                 | HeartbeatsLost
+                | Stranded
                 | NewerLog
                 | HasVoted
                 | HasLeader

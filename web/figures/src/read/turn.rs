@@ -43,7 +43,9 @@ impl Reveal {
 
         let mut pending = Vec::new();
         if turn.is_some_and(|turn| turn < Turn::Log) {
-            pending.extend(LOG);
+            // the entry that a tally counts is on the disk already, and only its commit is to come
+            let changes_log = step.kind.is_election() || step.turns.contains(&Turn::Strike);
+            pending.extend(if changes_log { &LOG[..] } else { &[Facet::Role, Facet::Committed] });
         }
         if turn.is_some_and(|turn| turn < Turn::Store) {
             pending.extend(STORE);

@@ -63,6 +63,7 @@ pub enum ElementKind {
     Remark(usize),
     Sign,
     Timer,
+    VoteLease,
     Term,
     Role,
     /// What else there is to say about a member, beside its circle.
@@ -482,7 +483,7 @@ impl ElementKind {
             | Flag
             | Socket(..)
             | Cuts => Layer::Elements,
-            Crown | Term | Yes(..) | Remark(_) | Sign => Layer::Badges,
+            Crown | VoteLease | Term | Yes(..) | Remark(_) | Sign => Layer::Badges,
             Lost { .. } | CutMark { .. } => Layer::Losses,
         }
     }

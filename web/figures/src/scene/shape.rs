@@ -33,6 +33,11 @@ pub enum Shape {
         part: u64,
         whole: u64,
     },
+    /// The same part of a disc.
+    Wedge {
+        part: u64,
+        whole: u64,
+    },
     Crown,
     /// The sign for a store.
     Drum,
@@ -128,6 +133,9 @@ impl Shape {
                     x * angle.sin(),
                     -y * angle.cos()
                 )
+            }
+            Shape::Wedge { part, whole } => {
+                Shape::Arc { part, whole }.outline(width, height) + "L0 0Z"
             }
             Shape::Arrow(route) => Shape::Curve(route).outline(width, height) + &arrowhead(route),
             Shape::DottedArrow(route) => dots(route) + &arrowhead(route),

@@ -76,7 +76,12 @@ impl Transition {
                 |actor: &Actor| clock.virtual_us.is_some() && actor.element.flight().is_some();
             // a handle may have been hidden, and would show as it fades
             let is_handle = |actor: &Actor| actor.element.id.kind.layer() == Layer::Handles;
-            let gone = old.values().filter(|actor| !has_landed(actor) && !is_handle(actor));
+            // so would the copy that lies behind a drum, once that moves
+            let is_hidden = |actor: &Actor| {
+                is_handle(actor)
+                    || matches!(actor.element.id.kind, ElementKind::Ring(Ring::Applied(_)))
+            };
+            let gone = old.values().filter(|actor| !has_landed(actor) && !is_hidden(actor));
             actors.extend(gone.map(|actor| actor.leaving(next, pace, clock)));
         }
         if matches!(timed_as, Pace::Live | Pace::Slow) {

@@ -1,5 +1,5 @@
-//! An entry is a tile in the colour of its term. It's pale in memory, dashed on disk, and filled once
-//! its member knows of its commit. Then yours has a blue outline.
+//! An entry is a tile in the colour of its term. It's pale until it's on the disk, and dashed until
+//! its member knows of its commit. Then it's filled, and yours has a blue outline.
 
 use super::{Painter, detail_id};
 use crate::{
@@ -50,6 +50,12 @@ impl<'a> EntryTile<'a> {
     /// Returns the width that a tile of this height needs. It's at least square.
     pub fn width(&self, painter: &Painter, height: i32) -> i32 {
         let theme = &painter.theme;
+        // the column for a term's first entry is kept free before anything is known of it
+        if self.entry.label.purpose == Purpose::NewLeader
+            && matches!(self.face, Face::Value | Face::KeyAndValue)
+        {
+            return height;
+        }
         let most = theme.px(MAX_WIDTH);
         let lines = self.lines(painter, Rect::from_size(most - theme.padding, height));
         let words = lines.iter().filter(|line| !line.is_pictorial());
@@ -72,9 +78,12 @@ impl<'a> EntryTile<'a> {
     pub fn with_lines(&self, painter: &Painter, id: Id, lines: Vec<Text>, frame: Rect) -> Element {
         let (theme, EntryTile { entry, safety, is_down, .. }) = (&painter.theme, *self);
         let side = (frame.width().min(frame.height()) * 4 / 5).min(theme.px(MAX_GLYPH));
+        let is_named_crown = entry.label.purpose == Purpose::NewLeader && lines.len() > 1;
+        let side = if is_named_crown { side.min(theme.line_height) } else { side };
         let lines = Vec::from_iter(lines.into_iter().map(|line| line.with_glyph_size(side)));
 
-        let is_committed = matches!(safety, Safety::Committed | Safety::Cut);
+        let is_committed =
+            matches!(safety, Safety::Committed | Safety::CommittedElsewhere | Safety::Cut);
         let style = match is_committed {
             true if entry.is_refused || entry.changed_nothing => Style::Wash,
             true => Style::Tinted,
@@ -115,6 +124,12 @@ impl<'a> EntryTile<'a> {
         let names_key = self.face == Face::KeyAndValue && label.key.is_some();
         match self.face {
             Face::Term | Face::LargeTerm => self.term_lines(painter, action, frame),
+            // alone, the crown would be taken for a value
+            _ if label.purpose == Purpose::NewLeader && is_high => {
+                let name = Text::words(painter.words.inside.term(*term));
+                let name = theme.fit([name], frame.width() - theme.stroke);
+                [action, name].into_iter().filter(|line| !line.is_empty()).collect()
+            }
             _ if label.purpose == Purpose::NewLeader => vec![action],
             _ if is_high && self.entry.changed_nothing => {
                 vec![
@@ -162,7 +177,7 @@ pub(super) fn outline(painter: &Painter, frame: Rect) -> Shape {
 pub(super) fn classes(safety: Safety, is_down: bool) -> &'static str {
     match safety {
         _ if is_down => "entry faded",
-        Safety::NotOnDisk => "entry unsaved",
+        Safety::NotOnDisk | Safety::CommittedElsewhere => "entry unsaved",
         Safety::Committed | Safety::Stored | Safety::Cut => "entry",
     }
 }

@@ -172,7 +172,7 @@ impl Log<'_> {
         // a box around committed entries would suggest that a compaction has removed them
         let style = match first.safety {
             Safety::Cut => Style::Hollow,
-            Safety::Committed => Style::Clear,
+            Safety::Committed | Safety::CommittedElsewhere => Style::Clear,
             Safety::Stored | Safety::NotOnDisk => Style::Dashed,
         };
         let exit = if last.safety == Safety::Cut { Exit::Compacted } else { Exit::Folded };

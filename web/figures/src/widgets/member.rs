@@ -111,6 +111,7 @@ impl<'a> Member<'a> {
                 Element::new(ElementKind::Timer.of(view.id), rect, left, style).classes("timer");
             scene.add(timer);
         }
+        self.vote_lease(painter, scene, circle);
         if let Some(rect) = self.crown(circle) {
             let crown = Element::new(
                 ElementKind::Crown.of(view.id),
@@ -122,6 +123,23 @@ impl<'a> Member<'a> {
         }
         if circle.width() >= MIN_BADGED_DIAMETER {
             self.badges(scene, circle);
+        }
+    }
+
+    /// Draws how long it still ignores candidates, once heartbeats are overdue.
+    fn vote_lease(&self, painter: &Painter, scene: &mut Scene, circle: Rect) {
+        let view = self.view;
+        let is_overdue = view.timer.is_some_and(|(elapsed, _)| elapsed >= OVERDUE_TICKS);
+        if let Some((left, whole)) = view.vote_lease
+            && is_overdue
+            && !view.learner
+            && self.timer != Timer::Never
+        {
+            let shape = Shape::Wedge { part: left.us(), whole: whole.us() };
+            let wedge =
+                Element::new(ElementKind::VoteLease.of(view.id), circle, shape, Style::Veil);
+            let hint = painter.words.ring.vote_lease.into();
+            scene.add(Element { hint, ..wedge.hue(Hue::Term(view.term)).classes("vote-lease") });
         }
     }
 

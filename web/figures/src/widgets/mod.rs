@@ -11,6 +11,7 @@
 //! | an empty dotted outline | gone |
 //! | a dark line across a row | everything before it is given up, as by a compaction |
 //! | a grey line across a log | everything before it is on a disk |
+//! | a wedge in a member | how long it still counts on its leader |
 //! | a round flag | a watcher. Any other flag is square |
 //! | a folded corner | a file |
 //! | mint above, sand below | memory and disk |

@@ -24,10 +24,12 @@ impl Painter<'_> {
         let crown = || Text::glyph(Glyph::Crown, self.theme.glyph, words.rows.begins);
         match intent {
             Intent::Request(label) => self.label_wordings(label),
-            Intent::Watch { start } => vec![
-                Text::literal("watch") + Text::words(words.ring.watch_from(*start)),
-                Text::literal("watch"),
-            ],
+            Intent::Watch { label, start } => {
+                let from = Text::words(words.ring.watch_from(*start));
+                let named = self.label_wordings(label).into_iter().take(1);
+                let wordings = named.chain([Text::literal("watch")]).map(|it| it + from.clone());
+                wordings.chain([Text::literal("watch")]).collect()
+            }
             Intent::Events(labels) => {
                 let all =
                     (labels.len() > 1).then(|| self.events(labels, self.theme.px(EVENT_WIDTH)));
@@ -74,7 +76,13 @@ impl Painter<'_> {
 
     /// Returns a remark that has yet to be placed.
     pub fn remark(&self, rows: &Rows, row: &Row, remark: Remark) -> Element {
-        let mut text = Text::words(self.words.ring.remark(remark));
+        let (words, left) =
+            (&self.words.ring, row.member.vote_lease.map(|(left, _)| seconds(left)));
+        let mut text = Text::words(match (remark, left) {
+            (Remark::NoHeartbeat, Some(left)) => words.silent_for(&left),
+            (Remark::TrustsLeader, Some(left)) => words.ignores_for(&left),
+            _ => words.remark(remark).into(),
+        });
         if let (Remark::Replaced, Some(label)) =
             (remark, row.dropped.as_ref().and_then(|it| it.labels.first()))
         {
@@ -117,8 +125,7 @@ impl Painter<'_> {
     }
 
     pub fn hurry(&self, span: Time) -> Text {
-        let seconds = format!("{:.1}", span.us() as f64 / 1e6);
-        Text::literal("▸▸") + Text::words(self.words.rows.passing(&seconds))
+        Text::literal("▸▸") + Text::words(self.words.rows.passing(&seconds(span)))
     }
 
     /// Returns bold words in a round outline, around the origin.
@@ -129,4 +136,10 @@ impl Painter<'_> {
             .tile(id, &[text], style, Rect::around(0, 0, width, theme.chip_height))
             .shape(Shape::Round)
     }
+}
+
+/// Rounds up, so that what's left is never nothing.
+fn seconds(span: Time) -> String {
+    let tenths = span.us().div_ceil(100_000);
+    format!("{}.{}", tenths / 10, tenths % 10)
 }

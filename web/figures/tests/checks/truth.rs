@@ -13,7 +13,7 @@ use engine::{
         wal::{self, Decoded},
     },
     lab::insight::member_log::MemberLog,
-    sim::{Action, Event, Machine, Peer, timeline::Timeline},
+    sim::{Action, Event, Machine, Peer, World, timeline::Timeline},
 };
 use figures::{
     read::{Rows, log::Agreement},
@@ -32,7 +32,9 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
             (ElementKind::Ring(Ring::Packet(id)), _) => {
                 world.packets().chain(world.held()).any(|it| it.id == *id)
             }
-            (_, Some(machine)) if element.flight().is_none() => is_true_of_member(element, machine),
+            (_, Some(machine)) if element.flight().is_none() => {
+                is_true_of_member(element, machine, world)
+            }
             _ => true,
         };
         lies.extend((!is_true).then(|| format!("{} is false: {element:?}", element.id)));
@@ -79,7 +81,7 @@ pub fn lies(timeline: &Timeline, rows: &Rows, scene: &Scene) -> Vec<String> {
 }
 
 /// Returns true unless the element is a part of this member's log or store, and the engine contradicts it.
-pub fn is_true_of_member(element: &Element, machine: &Machine) -> bool {
+pub fn is_true_of_member(element: &Element, machine: &Machine, world: &World) -> bool {
     // the WAL keeps the entries that the log in memory has dropped
     if let (ElementKind::Inner(Inner::Record { index, term }), Some(server)) =
         (&element.id.kind, &machine.server)
@@ -93,7 +95,7 @@ pub fn is_true_of_member(element: &Element, machine: &Machine) -> bool {
         });
         return terms.last() == Some(*term) && !element.classes.contains("unsaved");
     }
-    is_true_of_log(element, machine)
+    is_true_of_log(element, machine, world)
         && machine.server.as_ref().is_none_or(|it| is_true_of_store(element, it))
 }
 
@@ -104,7 +106,7 @@ fn was_lost(timeline: &Timeline, sender: MachineId, receiver: MachineId) -> bool
     })
 }
 
-fn is_true_of_log(element: &Element, machine: &Machine) -> bool {
+fn is_true_of_log(element: &Element, machine: &Machine, world: &World) -> bool {
     let numbers = match (&element.id.kind, &element.takes) {
         (ElementKind::Entry { index, .. }, _) => *index..=*index,
         (ElementKind::Entries { .. }, Some(takes)) => {
@@ -126,9 +128,21 @@ fn is_true_of_log(element: &Element, machine: &Machine) -> bool {
         Style::Hollow => first < log.first(),
         _ if log.entry(last).is_none() => false,
         _ if is_pale != (first > on_disk) => false,
-        Style::Dashed => first > log.committed() || is_pale,
-        _ => first <= log.committed(),
+        Style::Dashed => first > log.committed(),
+        _ => first <= log.committed() || was_committed(first, machine, world),
     }
+}
+
+/// Returns true for an entry whose commit a crash has made its member forget. Either its database
+/// has the effect, or it's down and another member knows of the commit.
+fn was_committed(index: Index, machine: &Machine, world: &World) -> bool {
+    if let Some(server) = &machine.server {
+        return index <= server.consistent_index();
+    }
+    let own = MemberLog::up_to(machine, u64::MAX);
+    world.machines().map(|other| MemberLog::up_to(other, u64::MAX)).any(|log| {
+        index <= log.committed() && log.entry(index).is_none_or(|it| Some(it) == own.entry(index))
+    })
 }
 
 fn is_true_of_store(element: &Element, server: &EtcdServer) -> bool {

@@ -227,6 +227,7 @@ fn section(stage: &Stage, view: View) -> Section<'_> {
         hides_future: is_scripted,
         hides_steps: is_scripted && (has_story || !is_playing) && !session.is_narrating(),
         keeps_answer: true,
+        shows_forgotten_commits: true,
         prefers_lights: !session.needs_prompt(),
         is_at_rest: session.is_at_rest(&stage.lab),
         proven: session.proven(),

@@ -5,10 +5,14 @@ use super::{
     turns::rows,
 };
 use crate::support::words::EN;
-use account::steps::{StepKind, Zoom};
+use account::{
+    cluster::frame,
+    steps::{Step, StepKind, Zoom, rounds::Reason},
+};
 use engine::{base::MachineId, etcd::raft::Role};
 use figures::read::narration::Remark;
 use model::{state::msg::Msg, text::Words};
+use std::collections::BTreeSet;
 
 #[test]
 fn the_trail_only_turns_to_another_contender_after_a_verdict_or_if_that_one_is_ahead() {
@@ -105,4 +109,58 @@ fn a_rival_shows_its_tally_while_the_headline_follows_another_member() {
         }
     }
     assert!(rivals > 0);
+}
+
+#[test]
+fn all_tries_that_fail_get_one_sentence() {
+    let mut repeated = 0;
+    for seed in 1..=20 {
+        let mut tab = cluster(seed);
+        tab.type_line("crash leader");
+        let mut said = Vec::new();
+        for _ in 0..150 {
+            said.push(tab.state.stage.lab.playhead().said_step().clone());
+            tab.wait(100.0);
+        }
+        said.dedup();
+
+        let is_verdict = |it: &&Step| matches!(it.kind, StepKind::Unelected { .. });
+        let winner = tab.state.stage.lab.timeline().world().leader();
+        let mut tries = said.iter().filter(|it| it.kind.begins_try());
+        assert!(tries.all(|it| Some(it.member) == winner), "seed {seed}: {said:?}");
+        assert!(said.iter().filter(is_verdict).count() <= 1, "seed {seed}: {said:?}");
+        let all = tab.state.stage.lab.nearby_steps().of_action();
+        repeated += usize::from(all.iter().filter(is_verdict).count() > 1);
+    }
+    assert!(repeated > 0);
+}
+
+#[test]
+fn a_voter_has_its_wedge_just_when_it_ignores_a_candidate_for_its_leader() {
+    let mut seen = BTreeSet::new();
+    for seed in 1..=12 {
+        let mut tab = cluster(seed);
+        tab.script("crash leader; run 3s");
+        let mut timeline = tab.state.stage.lab.timeline().clone();
+        let rounds = tab.state.stage.lab.steps().rounds.rounds(timeline.head());
+        for vote in rounds.iter().flat_map(|round| &round.votes) {
+            timeline.seek(vote.moment - 1);
+            let has_wedge =
+                frame(&timeline).member(vote.voter).and_then(|it| it.vote_lease).is_some();
+            assert_eq!(has_wedge, vote.reason == Reason::VoteLease, "seed {seed}: {vote:?}");
+            seen.insert(has_wedge);
+        }
+    }
+    assert_eq!(seen.len(), 2);
+}
+
+#[test]
+fn a_leader_that_is_cut_off_says_that_it_lacks_a_majority() {
+    for (line, is_stranded) in [("partition n4 n1 | n2 n3 n5", true), ("isolate n1", false)] {
+        let mut tab = cluster(7);
+        tab.type_line(line);
+        tab.wait(6000.0);
+        let remark = rows(&tab, MachineId(4)).row(MachineId(4)).and_then(|row| row.remark);
+        assert_eq!(remark == Some(Remark::Stranded), is_stranded, "{line}");
+    }
 }

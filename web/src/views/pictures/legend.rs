@@ -6,7 +6,10 @@ use account::cluster::{
     frame::{MemberView, Role},
     message::Class,
 };
-use engine::{base::MachineId, etcd::raft::message::MessageType};
+use engine::{
+    base::{MachineId, Time},
+    etcd::raft::message::MessageType,
+};
 use figures::{
     handles::{self, PLUG, SCISSORS},
     read::{
@@ -97,6 +100,7 @@ fn members(words: Words) -> Vec<Html> {
     let text = &words.signs;
     let follower =
         MemberView { id: MachineId(1), role: Role::Follower, term: 2, ..MemberView::default() };
+    let vote_lease = Some((Time::from_ms(600), Time::from_ms(1000)));
     let with_role = |role| MemberView { role, ..follower.clone() };
     let members = [
         (with_role(Role::Leader), text.leader),
@@ -105,6 +109,7 @@ fn members(words: Words) -> Vec<Html> {
         (MemberView { learner: true, ..follower.clone() }, text.learner),
         (with_role(Role::Crashed), text.crashed),
         (MemberView { timer: Some((4, 12)), ..follower.clone() }, text.timer),
+        (MemberView { timer: Some((4, 12)), vote_lease, ..follower.clone() }, text.vote_lease),
     ];
     let clients =
         [(ClientFigure::YOU, text.you), (ClientFigure { id: 2, is_paused: false }, text.client)];

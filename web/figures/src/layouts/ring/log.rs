@@ -18,7 +18,7 @@ use crate::{
     },
     widgets::{DroppedEntries, EntryTile, Faces, Log, Painter},
 };
-use engine::base::Index;
+use engine::{base::Index, etcd::server::Request};
 use std::ops::Range;
 
 const FOLD_WIDTH: Em = Em(1.5);
@@ -73,22 +73,26 @@ impl LogColumns {
         let narrow = theme.px(FOLD_WIDTH) + theme.gap;
         // in a crowd, each card would repeat too much
         let tiles = if members > FEW_MEMBERS { 2 } else { 3 };
-        let room = room.min(tiles * (tile.width() + theme.gap) + narrow);
-
         let painter = painter.with_theme(theme);
 
         // your request has its room before it has its entry
-        let coming = rows.request.as_ref().filter(|it| it.index.is_none() && it.flag.is_none());
-        let coming = match coming {
-            Some(request) => {
-                let entry = Entry::unlogged(Label::of_request(&request.asked));
-                EntryTile::new(&entry, Safety::Stored, faces.of(rows, &entry))
-                    .width(&painter, tile.height())
-                    + theme.gap
-            }
+        let request = rows.request.as_ref().filter(|it| it.flag.is_none());
+        let yours = request.map(|request| {
+            let entry = Entry::unlogged(Label::of_request(&request.asked));
+            let entry = EntryTile::new(&entry, Safety::Stored, faces.of(rows, &entry));
+            entry.width(&painter, tile.height()) + theme.gap
+        });
+        // without the sign for the earlier entries, a compaction would seem to trim the log
+        let is_compaction = request.is_some_and(|it| matches!(it.asked, Request::Compact(_)));
+        let usual = tile.width() + theme.gap;
+        let widest = if is_compaction { yours.unwrap_or(usual) } else { usual };
+        let room = room.min((tiles - 1) * usual + widest + narrow);
+
+        let coming = match yours.filter(|_| request.is_some_and(|it| it.index.is_none())) {
+            Some(width) => width,
             // a member that starts announces itself with one of etcd's own entries
             None if rows.outlook.restarted.is_some() => narrow,
-            None => tile.width() + theme.gap,
+            None => usual,
         };
         let mut widths = Log::widths(&painter, rows, faces, tile.height());
         widths[rows.indexes.len()..].fill(coming);
@@ -313,12 +317,9 @@ impl Drawing<'_> {
 
     /// Lays the first entry that a member has dropped beside its card, struck out.
     pub(super) fn dropped(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {
-        let is_in_log = self
-            .rows
-            .reveal
-            .as_ref()
-            .is_some_and(|it| it.is_about(seat.member) && it.struck().is_some());
-        let Some(dropped) = row.dropped.as_ref().filter(|_| !is_in_log && !self.rows.omitted.log)
+        // until its turns are over, it's still in the log, or falling out of it
+        let is_falling = self.rows.reveal.as_ref().is_some_and(|it| it.is_about(seat.member));
+        let Some(dropped) = row.dropped.as_ref().filter(|_| !is_falling && !self.rows.omitted.log)
         else {
             return;
         };

@@ -19,10 +19,7 @@ use account::{
     },
     request::{Progress, Request, Wait},
 };
-use engine::{
-    base::{MachineId, stable_sort::Order},
-    lab::script::TERMINAL,
-};
+use engine::{base::stable_sort::Order, lab::script::TERMINAL};
 
 /// The widths and heights that are tried, the largest first.
 const TALLY_SIZES: [(Em, Em); 7] = [
@@ -90,15 +87,19 @@ impl Drawing<'_> {
 
     /// Returns false if several other members have the same remark, and one of them stands for all.
     fn is_spokesman(&self, row: &Row, remark: Remark) -> bool {
-        let alike =
-            self.rows.rows.iter().filter(|it| it.remark == Some(remark)).map(|it| it.member.id);
+        let alike = self.rows.rows.iter().filter(|it| it.remark == Some(remark));
         let told = self.rows.narration.step.as_ref().map(|step| step.member);
-        let has_store = |id: &MachineId| {
-            remark.is_about_store() && self.rows.stores.iter().any(|it| it.member == *id)
+        let rank = |it: &&Row| {
+            let id = it.member.id;
+            let has_store =
+                remark.is_about_store() && self.rows.stores.iter().any(|it| it.member == id);
+            (!has_store, Some(id) != told)
         };
-        remark.is_trouble() && self.layout.seats.len() <= FEW_MEMBERS
+        // with one remark, it would seem that only this member compacts
+        let is_each = remark.is_trouble() || remark == Remark::Compacted;
+        is_each && self.layout.seats.len() <= FEW_MEMBERS
             || alike.clone().count() <= MAX_EQUAL_REMARKS
-            || alike.min_by_key(|id| (!has_store(id), Some(*id) != told)) == Some(row.member.id)
+            || alike.min_by_key(rank).is_some_and(|it| it.member.id == row.member.id)
     }
 
     fn notes_at(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {

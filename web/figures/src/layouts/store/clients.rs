@@ -224,8 +224,11 @@ impl Drawing<'_> {
             return None;
         }
         let read = client.request.as_ref().and_then(|it| it.reads_at);
-        let revision =
-            if let Intent::Watch { start } = intent { start } else { read.unwrap_or(newest + 1) };
+        let revision = if let Intent::Watch { start, .. } = intent {
+            start
+        } else {
+            read.unwrap_or(newest + 1)
+        };
         let wordings = painter.intent_wordings(&intent).into_iter().map(Text::bold);
         let text = self.painter.theme.fit(wordings, self.frames.footer.width() / 2);
         Some((text, self.column_of(revision, self.below_keys()).center()))

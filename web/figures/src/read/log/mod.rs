@@ -4,7 +4,7 @@ pub mod dropped;
 pub(super) mod internal;
 
 use super::{
-    Blank, Capacity, Contents, Piece, Pins, columns_after, columns_up_to,
+    Blank, Capacity, Contents, Piece, Pins, Source, columns_after, columns_up_to,
     entry::{
         content::EntryContent,
         label::{Label, Purpose},
@@ -12,7 +12,7 @@ use super::{
     fold_end, pieces,
     staging::Facet,
 };
-use crate::{omitted::Omitted, options::Choice, scene::columns::Column};
+use crate::{options::Choice, scene::columns::Column};
 use account::survey::{has_one_history, revision_of};
 use engine::{
     base::{Index, MachineId, Names, Term},
@@ -120,6 +120,8 @@ pub enum Safety {
     /// It's on disk, but the member doesn't know it to be committed.
     Stored,
     NotOnDisk,
+    /// A majority has it, but this member's own disk doesn't yet.
+    CommittedElsewhere,
     /// A snapshot has taken its place.
     Cut,
 }
@@ -133,7 +135,7 @@ impl Safety {
         if index < log.first() {
             Safety::Cut
         } else if index > on_disk(log) {
-            Safety::NotOnDisk
+            if index <= committed { Safety::CommittedElsewhere } else { Safety::NotOnDisk }
         } else if index <= committed {
             Safety::Committed
         } else {
@@ -153,11 +155,11 @@ pub(crate) fn on_disk(log: &MemberLog) -> Index {
 
 impl Log {
     pub(super) fn read(
+        source: &Source,
         member: &Contents,
         members: &[Contents],
         columns: &[Column],
         setup_end: Index,
-        omitted: Omitted,
         describe: &dyn Fn(&raft::Entry) -> Entry,
     ) -> Result<Log, Blank> {
         let log = member.log();
@@ -168,19 +170,25 @@ impl Log {
             return Err(Blank::Unread);
         }
         let applied = member.at(Facet::Applied).server().map(|server| server.applied());
-        // a disk's commit index lags behind, which a lesson without indexes can't explain
-        let committed = if omitted.indexes && member.server().is_none() {
-            committed_by_any(member, members)
-        } else {
-            member.committed()
+        // A disk's commit index lags behind, so a crash would seem to take a commit back. Only the
+        // inside of a member or a lesson with indexes can explain that.
+        let is_exact = source.section.shows_forgotten_commits
+            || source.opened.is_some_and(|it| it.member == member.view.id);
+        let own = member.committed();
+        let (committed, decided) = match member.at(Facet::Committed).server() {
+            Some(_) if is_exact => (own, own),
+            Some(server) => (own, own.max(server.consistent_index())),
+            None if source.omitted.indexes => [committed_by_any(member, members); 2].into(),
+            None if is_exact => (own, own),
+            None => (own, committed_by_any(member, members)),
         };
-        let ends = [log.first() - 1, applied.unwrap_or(0), committed, on_disk(log)];
+        let ends = [log.first() - 1, applied.unwrap_or(0), decided, on_disk(log)];
         let cells = pieces(columns, &ends.map(|end| end as i64), log.last() as i64);
         let cells = cells.into_iter().map(|piece| {
             let entry = entry(log, piece.to as Index);
             Cell {
                 piece,
-                safety: Safety::within(log, committed, piece.to as Index),
+                safety: Safety::within(log, decided, piece.to as Index),
                 term: entry.map_or(0, |entry| entry.term),
                 entry: entry.filter(|_| !piece.is_folded).map(describe),
             }

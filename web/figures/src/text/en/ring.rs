@@ -20,6 +20,10 @@ words! {
         watch_from(start: i64): "from revision {start}";
         reconnected: "reconnected";
         compared(applied: Index, sign: char, index: Index): "applied {applied} {sign} read index {index},";
+        /// Two remarks with what's left of the vote lease, and the name of its wedge.
+        silent_for(seconds: &str): "no heartbeat: gives the leader {seconds} s more";
+        ignores_for(seconds: &str): "ignores it: gives the leader {seconds} s more";
+        vote_lease: "how long it still counts on the leader";
         lease: "lease";
         event: "event";
 
@@ -40,14 +44,16 @@ words! {
             Crashed => "crashed",
             Stopping => "was asked to stop",
             Stopped => "stopped cleanly",
-            HasWaited => "has waited long enough to answer",
+            HasWaited => "has given up on the leader",
             Unaware => "doesn’t know of the new leader",
             LeaderCrashed => "the leader has crashed",
             HeartbeatsLost => "its heartbeats are lost",
+            Stranded => "lacks a majority, so it can’t commit",
             Restarted => "restarted",
             LoadsDatabase => "loads its database",
             ReadsWal => "reads its WAL",
             Reapplies => "applies what the database lacks",
+            LogsRestart => "“…” is etcd’s own entry for the restart",
             Discards => "drops the request",
             NoHeartbeat => "no heartbeat",
             AsksFirst => "its timer ran out",
@@ -58,14 +64,14 @@ words! {
             HasVoted => "no: it has already voted",
             HasLeader => "no: it has a leader",
             LaterTerm => "no: it’s in a later term",
-            TrustsLeader => "ignores it: heard the leader recently",
+            TrustsLeader => "ignores it: still counts on the leader",
             StillLeads => "ignores this, as it still leads",
             NoMajority => "no majority, so it stepped down",
             HigherTerm => "saw a higher term, and stepped down",
             HearsLeader => "hears the leader",
             LacksEntries => "lacks earlier entries",
             LogDiffers => "its log differs",
-            Replaced => "lost to the leader’s entry",
+            Replaced => "loses its index to the leader’s entry",
             Uncommitted => "the lost entry wasn’t committed",
             CaughtUp => "got the entries that it missed",
             HasSnapshot => "caught up by snapshot",

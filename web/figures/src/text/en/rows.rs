@@ -54,7 +54,13 @@ words! {
         cluster(number: usize): "cluster {number}";
         sides: ["too few", "a majority"];
         cuts(n: usize): { 1 => "{n} cut link", _ => "{n} cut links" };
-        safety(Safety): { Committed => "committed", Stored => "stored", NotOnDisk => "not on disk", Cut => "cut" };
+        safety(Safety): {
+            Committed => "committed",
+            Stored => "stored",
+            NotOnDisk => "not on disk",
+            CommittedElsewhere => "committed, but not on this disk yet",
+            Cut => "cut",
+        };
         no_file: "no file";
         unread: "damaged, or too large";
         no_key: "no key";

@@ -49,6 +49,8 @@ words! {
         crashed: "not running";
         timer: "election timer: the dark part is left. Each heartbeat refills it; when it’s empty, the \
             member asks for votes";
+        vote_lease: "vote lease: until the wedge is gone, the member counts on its leader and ignores \
+            candidates";
         lost: "a message was lost here";
         cut: "a link that’s cut";
         held: "a link that holds its packets back";

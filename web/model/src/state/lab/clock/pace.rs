@@ -27,7 +27,9 @@ const MAX_QUESTION_MS: f64 = 1800.0;
 /// Its answers can be quick, because the clock then holds for the last one.
 const ANSWER_MS: f64 = 650.0;
 /// Not so the votes, because each one decides who leads.
-pub(super) const VOTE_MS: f64 = 1050.0;
+const VOTE_MS: f64 = 1050.0;
+/// A vote is drawn up to a frame after it has left, and is still to be seen for a second.
+pub(super) const VOTE_TRIP_MS: f64 = 1130.0;
 const LONG_MS: f64 = 4500.0;
 /// Of an action's time, the picture gets this much to make room.
 const ROOM_MS: f64 = 550.0;
@@ -221,8 +223,8 @@ impl Cue {
             }
             HeartbeatLost | Silence { .. } => (CueKind::Timers, Some(TIMERS_MS)),
             Unelected { .. } => (exactly(BEFORE_RETRY_MS), Some(RETRY_MS)),
-            _ if election.is_failure(step) => (exactly(VOTE_MS), None),
-            PreVote | Candidate { .. } => (exactly(2.0 * VOTE_MS), None),
+            _ if election.is_failure(step) => (exactly(MESSAGE_MS), None),
+            PreVote | Candidate { .. } => (exactly(2.0 * MESSAGE_MS), None),
             _ => return Cue::of(step),
         };
         Cue { kind, wait_ms, ..Cue::of(step) }

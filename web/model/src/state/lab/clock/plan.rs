@@ -209,7 +209,7 @@ fn with_messages(mut leg: Leg, nearby: NearbySteps) -> Leg {
         let is_vote = contender.is_some_and(|member| is_vote_for(world, packet, member));
         let trip = shown_trip(&holds, packet.sent..packet.due);
         if (is_answer || is_vote) && trip.contains(&nearby.timeline.now()) {
-            let real_ms = if is_vote { pace::VOTE_MS } else { pace::CLIENT_WAY_MS };
+            let real_ms = if is_vote { pace::VOTE_TRIP_MS } else { pace::CLIENT_WAY_MS };
             leg = leg.at_least(trip.end.since(trip.start), real_ms);
         }
     }

@@ -6,7 +6,7 @@ use engine::{
     base::MachineId,
     lab::{
         incident::{Incident, is_log},
-        lesson::{Lesson, read::read},
+        lesson::{Lesson, Step, read::read},
         script::{Command, help, parse, run_line, share},
     },
     sim::{Scenario, timeline::Timeline},
@@ -234,7 +234,10 @@ fn open_lesson(head: &str, lines: &str) -> Result<String, String> {
         step.predict.as_ref().map(|it| &it.choices),
         step.goal.as_ref().map(|it| (&it.marks, &it.conditions)),
     );
-    let figures = (&step.figure, &step.result, &step.side_figures);
+    // their commands are compared as they're parsed
+    let sides =
+        step.side_figures.iter().map(|it| (it.start, Step { lab: Vec::new(), ..it.step.clone() }));
+    let figures = (&step.figure, &step.result, Vec::from_iter(sides));
     let head = Lesson { steps: Vec::new(), ..lesson.clone() };
     Ok(format!("{head:?} {:?} {clauses:?} {figures:?}", commands(&lesson)))
 }

@@ -358,7 +358,8 @@ fn visit(seed: u64) -> &'static str {
         tab,
         seed,
         rng: Rng::stream(seed, "visit", 0),
-        asked: Vec::new(),
+        // the first screen gives this one
+        asked: vec!["put pet cat".into()],
         recorded: BTreeSet::new(),
         done: Vec::new(),
     };

@@ -98,7 +98,7 @@ pub fn own_lesson_parts(text: &str) -> String {
     format!("&length={}&{OWN}={}", text.len(), link::to_fragment(text))
 }
 
-/// Returns true if a fragment has a part without a value, such as [`HALL`].
+/// Returns true if a fragment has a part without a value, such as [`PRESENTATION`].
 pub fn has(fragment: &str, name: &str) -> bool {
     fragment.split('&').any(|part| word(part) == name)
 }

@@ -85,7 +85,7 @@ impl Drawing<'_> {
     }
 
     /// Returns where a cable meets a member: at its circle, because a request doesn't go straight into the store.
-    /// Only a watch does. On a phone, requests come from below.
+    /// On a phone, requests come from below.
     pub(super) fn socket(&self, seat: &Seat) -> Point {
         let towards = |x, y| self.rim(seat, PointF::from(seat.center).offset(x, y)).round();
         if self.hints.prompt.is_none() && self.layout.dock.is_some() {
@@ -100,8 +100,7 @@ impl Drawing<'_> {
     /// Returns the height at which a cable passes a card that lies before its circle.
     fn bypass(&self, seat: &Seat) -> Option<i32> {
         let card = self.layout.cards.get(&seat.member)?.rect;
-        let is_watch = self.watched() == Some(seat.member) && self.requested().is_none();
-        if seat.outward == Outward::Right || is_watch {
+        if seat.outward == Outward::Right {
             return None;
         }
 

@@ -106,9 +106,12 @@ impl Drawing<'_> {
                 continue;
             }
 
-            // a crown says who leads
-            let is_named =
-                view.role != Role::Leader || view.paused || self.options.section.names_roles;
+            // a crown says who leads, and a try that isn't shown mustn't look like one that's missing
+            let is_aside =
+                view.role == Role::PreCandidate && self.rows.narration.is_bystander(view.id);
+            let is_named = view.role != Role::Leader && !is_aside
+                || view.paused
+                || self.options.section.names_roles;
             let role = label(self.painter.words, view)
                 .filter(|_| is_named)
                 .map(|_| self.role(view))

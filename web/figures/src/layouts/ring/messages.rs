@@ -165,7 +165,6 @@ impl Drawing<'_> {
         for (packet, intent) in all {
             let is_one_enough = is_crowd
                 || self.is_in_vain(packet)
-                || intent == Intent::Phrase(Phrase::Stored)
                 || intent == Intent::Phrase(Phrase::Heartbeat) && !self.has_cards;
             let is_repeated = worded.iter().any(|(other, _)| {
                 connection(other) == connection(packet)

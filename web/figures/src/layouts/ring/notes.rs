@@ -61,10 +61,8 @@ impl Drawing<'_> {
             if matches!(remark, Remark::UpToDate | Remark::Behind) && self.hides_read_index() {
                 continue;
             }
-            // the headline and the watcher's flag are enough
-            let is_of_watch =
-                matches!(remark, Remark::StartsInPast | Remark::SendsHistory | Remark::Delivered);
-            if is_of_watch && !self.rows.stores.is_empty() {
+            // the watcher's flag says that
+            if remark == Remark::Delivered && !self.rows.stores.is_empty() {
                 continue;
             }
 
@@ -95,11 +93,15 @@ impl Drawing<'_> {
                 remark.is_about_store() && self.rows.stores.iter().any(|it| it.member == id);
             (!has_store, Some(id) != told)
         };
-        // with one remark, it would seem that only this member compacts
-        let is_each = remark.is_trouble() || remark == Remark::Compacted;
-        is_each && self.layout.seats.len() <= FEW_MEMBERS
-            || alike.clone().count() <= MAX_EQUAL_REMARKS
-            || alike.min_by_key(rank).is_some_and(|it| it.member.id == row.member.id)
+        let is_first =
+            alike.clone().min_by_key(rank).is_some_and(|it| it.member.id == row.member.id);
+        // each member's wedge shows its own vote lease, and a failed try is too short for more words
+        if matches!(remark, Remark::TrustsLeader | Remark::HasWaited) && self.has_cards {
+            return is_first;
+        }
+        is_first
+            || remark.is_trouble() && self.layout.seats.len() <= FEW_MEMBERS
+            || alike.count() <= MAX_EQUAL_REMARKS
     }
 
     fn notes_at(&self, scene: &mut Scene, space: &mut Room, row: &Row, seat: &Seat) {

@@ -2,7 +2,7 @@
 
 use super::{Drawing, seating::Outward, space::Room};
 use crate::{
-    scene::{CubicBezier, Element, Em, Point, PointF, Polyline, Ring, Scene, Style},
+    scene::{CubicBezier, Element, Em, Point, PointF, Polyline, Rect, Ring, Scene, Style},
     widgets::store::{Store, StoreFrames, StoreLabels},
 };
 use engine::base::MachineId;
@@ -24,7 +24,13 @@ impl<'a> Drawing<'a> {
                 scene,
                 *rect,
             );
-            if let Some(tether) = self.tether(view.member, &frames) {
+            // a line through your figure would look like your wire
+            let passes_you = |line: &Polyline| {
+                let is_crossed =
+                    |you: Rect| line.segments().any(|(from, to)| you.intersects_segment(from, to));
+                self.layout.you.is_some_and(is_crossed)
+            };
+            if let Some(tether) = self.tether(view.member, &frames).filter(|it| !passes_you(it)) {
                 space.avoid(&tether);
                 let path = tether.rounded_path(self.theme.tile_height.into());
                 scene.add(
